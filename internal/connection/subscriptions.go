@@ -18,6 +18,7 @@ package connection
 
 import (
 	"context"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -29,7 +30,7 @@ import (
 func sameSubscription(a, b *gateway.Subscription) bool {
 	x, y := *a, *b
 	y.CreatedAt, y.UpdatedAt = x.CreatedAt, x.UpdatedAt
-	return x == y && gateway.SameTime(a.CreatedAt, b.CreatedAt) && gateway.SameTime(a.UpdatedAt, b.UpdatedAt)
+	return reflect.DeepEqual(x, y) && gateway.SameTime(a.CreatedAt, b.CreatedAt) && gateway.SameTime(a.UpdatedAt, b.UpdatedAt)
 }
 
 // CreateSubscription creates a subscription, and learns the gateway's time from the response.

@@ -127,7 +127,7 @@ func rewritten(body []byte, change func(map[string]any)) []byte {
 	list := false
 	for _, v := range doc {
 		items, ok := v.([]any)
-		if !ok {
+		if !ok || doc["id"] != nil { // One plan has a list too, of its conditions.
 			continue
 		}
 		for _, item := range items {

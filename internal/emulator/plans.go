@@ -17,6 +17,8 @@ limitations under the License.
 package emulator
 
 import (
+	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
@@ -42,20 +44,23 @@ type planRequest struct {
 	ThrottleLimitUnit  nullable[string]    `json:"throttleLimitUnit"`
 	ExpiryTime         nullable[time.Time] `json:"expiryTime"`
 	Status             *string             `json:"status"`
+	// Conditions stay raw, because an older gateway ignores whatever they are.
+	Conditions json.RawMessage `json:"conditions"`
 }
 
 type planResponse struct {
-	BillingPlan        *string    `json:"billingPlan,omitempty"`
-	CreatedAt          time.Time  `json:"createdAt"`
-	ExpiryTime         *time.Time `json:"expiryTime,omitempty"`
-	GatewayID          string     `json:"gatewayId"`
-	ID                 string     `json:"id"`
-	PlanName           string     `json:"planName"`
-	Status             string     `json:"status,omitempty"`
-	StopOnQuotaReach   bool       `json:"stopOnQuotaReach"`
-	ThrottleLimitCount *int       `json:"throttleLimitCount,omitempty"`
-	ThrottleLimitUnit  *string    `json:"throttleLimitUnit,omitempty"`
-	UpdatedAt          time.Time  `json:"updatedAt"`
+	BillingPlan        *string         `json:"billingPlan,omitempty"`
+	Conditions         []planCondition `json:"conditions,omitzero"`
+	CreatedAt          time.Time       `json:"createdAt"`
+	ExpiryTime         *time.Time      `json:"expiryTime,omitempty"`
+	GatewayID          string          `json:"gatewayId"`
+	ID                 string          `json:"id"`
+	PlanName           string          `json:"planName"`
+	Status             string          `json:"status,omitempty"`
+	StopOnQuotaReach   bool            `json:"stopOnQuotaReach"`
+	ThrottleLimitCount *int            `json:"throttleLimitCount,omitempty"`
+	ThrottleLimitUnit  *string         `json:"throttleLimitUnit,omitempty"`
+	UpdatedAt          time.Time       `json:"updatedAt"`
 }
 
 func (g *Gateway) planResponse(p *planRow) planResponse {
@@ -66,6 +71,9 @@ func (g *Gateway) planResponse(p *planRow) planResponse {
 	}
 	if p.billingPlan != nil && *p.billingPlan != "" {
 		out.BillingPlan = p.billingPlan
+	}
+	if g.store.version.since200() {
+		out.Conditions = p.effectiveConditions()
 	}
 	return out
 }
@@ -160,7 +168,8 @@ func (g *Gateway) createPlan(w http.ResponseWriter, r *http.Request) {
 		fail(w, http.StatusBadRequest, wrong)
 		return
 	}
-	if wrong := checkPlanStatus(req.Status); wrong != "" {
+	conditions, wrong := g.readConditions(req)
+	if wrong = cmp.Or(wrong, checkPlanStatus(req.Status)); wrong != "" {
 		fail(w, http.StatusBadRequest, wrong)
 		return
 	}
@@ -171,6 +180,7 @@ func (g *Gateway) createPlan(w http.ResponseWriter, r *http.Request) {
 	s := g.store
 	row := &planRow{id: s.newID(), planName: name, stopOnQuotaReach: true, status: statusActive}
 	row.merge(req)
+	row.mergeConditions(req, conditions)
 	if err := s.checkPlanName(row.id, name); err != nil {
 		fail(w, http.StatusConflict, "Subscription plan already exists")
 		return
@@ -227,7 +237,8 @@ func (g *Gateway) updatePlan(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
-	if wrong := checkPlanStatus(req.Status); wrong != "" {
+	conditions, wrong := g.readConditions(req)
+	if wrong = cmp.Or(wrong, checkPlanStatus(req.Status)); wrong != "" {
 		fail(w, http.StatusBadRequest, wrong)
 		return
 	}
@@ -246,6 +257,7 @@ func (g *Gateway) updatePlan(w http.ResponseWriter, r *http.Request) {
 	if g.clearsPlanNulls() {
 		p.clearNulls(req)
 	}
+	p.mergeConditions(req, conditions)
 	p.updatedAt = s.nextUpdatedAt()
 	s.publish(originOf(r), event{topic: topicSubscriptions})
 	committed(w)

@@ -83,6 +83,9 @@ type planRow struct {
 	status             string
 	createdAt          time.Time
 	updatedAt          time.Time
+
+	// conditions is nil until a request has sent some.
+	conditions []planCondition
 }
 
 type subscriptionRow struct {

@@ -21,6 +21,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -110,12 +111,37 @@ func limit(plan *resource) string {
 		at = fields(plan.Object.Object, "status", "atProvider")
 	}
 	n, limited := number(at["throttleLimitCount"])
-	switch {
+	switch windows := requestWindows(at); {
 	case text(at, "id") == "":
 		return "not ready"
+	case len(windows) > 0:
+		return strings.Join(windows, " and ")
 	case !limited:
 		return "unlimited"
 	default:
 		return fmt.Sprintf("%.0f/%s", n, text(at, "throttleLimitUnit"))
 	}
+}
+
+// requestWindows describes the windows of requests in a plan's status, of which the throttle fields show only one.
+func requestWindows(at map[string]any) (windows []string) {
+	units := map[string]string{"MINUTE": "Min", "HOUR": "Hour", "DAY": "Day", "MONTH": "Month"}
+	conditions, _ := at["conditions"].([]any)
+	for _, item := range conditions {
+		condition, _ := item.(map[string]any)
+		if text(condition, "type") != "request-count" {
+			continue
+		}
+		limits, _ := fields(condition, "params")["limits"].([]any)
+		for _, item := range limits {
+			w, _ := item.(map[string]any)
+			count, _ := number(w["count"])
+			length := units[text(w, "timeUnit")]
+			if amount, _ := number(w["timeAmount"]); amount > 1 {
+				length = fmt.Sprintf("%.0f%s", amount, length)
+			}
+			windows = append(windows, fmt.Sprintf("%.0f/%s", count, length))
+		}
+	}
+	return windows
 }

@@ -56,6 +56,17 @@ func TestCatalogue(t *testing.T) {
 	}
 }
 
+func TestCatalogueShowsAllWindows(t *testing.T) {
+	status := statusIn(runArgs(t, testArgs{
+		XR: "product", Change: patch(t, `spec: {plans: [{name: gold}]}`),
+		Observed: map[string]testObserved{"plan-gold": {testObject: testObject{Is: "planGold", Change: patch(t, `status: {atProvider: {id: plan-id-2, throttleLimitCount: 100, throttleLimitUnit: Min,
+  conditions: [{type: request-count, params: {limits: [{count: 100, timeAmount: 1, timeUnit: MINUTE}, {count: 1000, timeAmount: 7, timeUnit: DAY}]}}]}}`)}}},
+	}))
+	if got, want := text(status, "catalogue", "plans"), "gold (100/Min and 1000/7Day)"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 // An access's Secret gets the header that the gateway reads, whatever the RestApi's spec asks for.
 func TestUnappliedHeaderIsNotOffered(t *testing.T) {
 	const edited = `metadata: {generation: 2}, spec: {forProvider: {policies: [{name: subscription-validation, params: {subscriptionKeyHeader: New}}]}}`

@@ -96,6 +96,9 @@ type APIKey struct {
 	ExpiresAt     *time.Time `json:"expiresAt"`
 	// Holder is the name of the key that holds ExternalRefID for this key, if any.
 	Holder string `json:"-"`
+
+	// Unknown has the paths of the fields that this client does not know.
+	Unknown []string `json:"-"`
 }
 
 // A PUT erases a key's externalRefId. So before a PUT, another key is created to hold that text, after

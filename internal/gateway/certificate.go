@@ -87,6 +87,9 @@ type Certificate struct {
 	Role string `json:"role"`
 	// Match is nil unless the bundle is a relay that was uploaded with one.
 	Match *CertificateMatch `json:"match"`
+
+	// Unknown has the paths of the fields that this client does not know.
+	Unknown []string `json:"-"`
 }
 
 // EffectiveUsage returns the usage, which is upstream on a gateway without mutual TLS.

@@ -73,7 +73,7 @@ func fill(dst any, src map[string]any) {
 		foldProviders(src["spec"])
 	}
 	assign(reflect.ValueOf(dst).Elem(), src)
-	if o, ok := dst.(replacedWhole); ok {
+	if o, ok := dst.(unknownNoter); ok {
 		o.noteUnknown(src)
 	}
 }

@@ -39,6 +39,8 @@ type ManagedSecret struct {
 	Name        string
 	DisplayName string
 	Status      ResourceStatus
+	// Unknown has the paths of the fields that this client does not know.
+	Unknown []string
 
 	// Detailed is false for an item of a list, which has no description and no digest.
 	Detailed    bool
@@ -80,6 +82,8 @@ type secretBody struct {
 	Metadata   Metadata       `json:"metadata"`
 	Spec       secretSpec     `json:"spec"`
 	Status     ResourceStatus `json:"status,omitzero"`
+
+	unknown []string
 }
 
 type secretSpec struct {
@@ -106,7 +110,7 @@ func managedSecrets() resource[secretBody] {
 }
 
 func (b *secretBody) listed() ManagedSecret {
-	return ManagedSecret{Name: b.Metadata.Name, DisplayName: b.Spec.DisplayName, Status: b.Status}
+	return ManagedSecret{Name: b.Metadata.Name, DisplayName: b.Spec.DisplayName, Status: b.Status, Unknown: b.unknown}
 }
 
 func (b *secretBody) detailed(value Secret) *ManagedSecret {

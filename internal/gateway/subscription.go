@@ -47,6 +47,9 @@ type Subscription struct {
 	Status                string    `json:"status,omitempty"`
 	CreatedAt             time.Time `json:"createdAt,omitzero"`
 	UpdatedAt             time.Time `json:"updatedAt,omitzero"`
+
+	// Unknown has the paths of the fields that this client does not know.
+	Unknown []string `json:"-"`
 }
 
 // SameTime reports whether two times from a gateway are equal. The response to a write has more digits

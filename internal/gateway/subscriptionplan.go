@@ -35,6 +35,13 @@ type SubscriptionPlan struct {
 	Status             string     `json:"status,omitempty"`
 	CreatedAt          time.Time  `json:"createdAt,omitzero"`
 	UpdatedAt          time.Time  `json:"updatedAt,omitzero"`
+
+	// Conditions is nil only if the gateway has no conditions. Otherwise the throttle fields show one window of
+	// requests, without its timeAmount.
+	Conditions []PlanCondition `json:"conditions,omitzero"`
+
+	// Unknown has the paths of the fields that this client does not know.
+	Unknown []string `json:"-"`
 }
 
 // SubscriptionPlanWrite creates or updates a plan. Nil and empty fields are not sent, so an update
@@ -48,6 +55,10 @@ type SubscriptionPlanWrite struct {
 	ThrottleLimitUnit  string
 	ExpiryTime         *time.Time
 	Status             string
+
+	// Conditions replace all limits, even if the list is empty. The gateway refuses them beside the throttle fields,
+	// StopOnQuotaReach or ClearLimit. The throttle fields and ClearLimit replace all windows of requests.
+	Conditions []PlanCondition
 
 	// ClearLimit and ClearExpiry make an update send the nulls that remove the throttle limit and
 	// the expiry. Legacy gateways and some in-place gateways respond with 200 but keep both, so
@@ -69,10 +80,11 @@ func (p SubscriptionPlanWrite) wire(Endpoint) any {
 		ThrottleLimitUnit  clearable[string]    `json:"throttleLimitUnit,omitzero"`
 		ExpiryTime         clearable[time.Time] `json:"expiryTime,omitzero"`
 		Status             string               `json:"status,omitempty"`
+		Conditions         []PlanCondition      `json:"conditions,omitzero"`
 	}{
 		p.PlanName, p.BillingPlan, p.StopOnQuotaReach,
 		clearable[int64]{p.ThrottleLimitCount, p.ClearLimit}, clearable[string]{unit, p.ClearLimit},
-		clearable[time.Time]{p.ExpiryTime, p.ClearExpiry}, p.Status,
+		clearable[time.Time]{p.ExpiryTime, p.ClearExpiry}, p.Status, p.Conditions,
 	}
 }
 

@@ -22,10 +22,11 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 )
 
-// A replacedWhole object loses, in an update, the fields that its type lacks.
-type replacedWhole interface {
+// An unknownNoter names the fields that its type lacks, and that a write which replaces the object would erase.
+type unknownNoter interface {
 	// noteUnknown records those fields of the JSON that the object was filled from.
 	noteUnknown(src map[string]any)
 }
@@ -36,6 +37,32 @@ func (a *Artifact[S]) noteUnknown(src map[string]any) {
 
 func (t *LLMProviderTemplate) noteUnknown(src map[string]any) {
 	t.Unknown = unknownFields[LLMProviderTemplateSpec](src)
+}
+
+func (b *secretBody) noteUnknown(src map[string]any) { b.unknown = unknownFields[secretSpec](src) }
+
+func (s *Subscription) noteUnknown(src map[string]any) {
+	s.Unknown = unknownAtTop[Subscription](src, "subscriptionToken")
+}
+
+func (k *APIKey) noteUnknown(src map[string]any) {
+	k.Unknown = unknownAtTop[APIKey](src, "apiId", "displayName", "source", "status")
+}
+
+func (c *Certificate) noteUnknown(src map[string]any) {
+	c.Unknown = unknownAtTop[Certificate](src, "chainLength", "isLeaf", "keyAlgorithm", "message", "referencedByApis", "status", "warnings")
+}
+
+// unknownAtTop is unknownFields for an object without a spec. Its answer mixes settings with what the gateway
+// derives, so unneeded names the known fields that T leaves out and that no write can lose.
+func unknownAtTop[T any](src map[string]any, unneeded ...string) (paths []string) {
+	for _, path := range unknownUnder(reflect.TypeFor[T](), src) {
+		if path = strings.TrimPrefix(path, "."); !slices.Contains(unneeded, path) {
+			paths = append(paths, path)
+		}
+	}
+	slices.Sort(paths)
+	return slices.Compact(paths)
 }
 
 // unknownFields returns the sorted paths of the non-empty fields that an object with the spec S
@@ -71,6 +98,8 @@ func unknownUnder(t reflect.Type, value any) (found subpaths) {
 		for _, v := range object {
 			found = append(found, unknownUnder(t.Elem(), v).under("[*]")...)
 		}
+	case t == reflect.TypeFor[time.Time]():
+		// A time is a struct, but its JSON is text.
 	case t == reflect.TypeFor[Params](), kind == reflect.Map && isObject:
 		// The keys are the user's, and all are kept.
 	case kind == reflect.Struct && isObject:

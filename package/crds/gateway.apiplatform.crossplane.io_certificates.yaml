@@ -275,6 +275,16 @@ spec:
                 - kind
                 - name
                 type: object
+              unknownFields:
+                description: What to do before replacing an imported bundle that has
+                  fields which this provider does not know. Refuse, which applies
+                  if unset, names the fields and uploads nothing. Erase allows the
+                  upload, which lacks them. A source with other certificates never
+                  waits.
+                enum:
+                - Refuse
+                - Erase
+                type: string
               writeConnectionSecretToRef:
                 description: WriteConnectionSecretToReference specifies the namespace
                   and name of a Secret to which any connection details for this managed

@@ -477,6 +477,16 @@ spec:
                   rule: '!has(self.overlap) || !has(self.every) || !self.overlap.matches(''^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$'')
                     || !self.every.matches(''^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$'')
                     || duration(self.overlap) <= duration(self.every)'
+              unknownFields:
+                description: What to do before replacing or moving an imported or
+                  adopted subscription that has fields which this provider does not
+                  know. Refuse, which applies if unset, names the fields and keeps
+                  the subscription. Erase allows a new one without them. A leak never
+                  waits.
+                enum:
+                - Refuse
+                - Erase
+                type: string
               writeConnectionSecretToRef:
                 description: WriteConnectionSecretToReference specifies the namespace
                   and name of a Secret to which any connection details for this managed

@@ -231,6 +231,8 @@ func run(t *testing.T, to target) {
 		{"Access", accessChecks()},
 		{"RestApi", restAPIChecks()},
 		{"SubscriptionPlan", planChecks()},
+		{"PlanConditions", planConditionChecks()},
+		{"UnknownFields", unknownFieldChecks()},
 		{"Subscription", subscriptionChecks()},
 		{"Certificate", certificateChecks()},
 		{"CertificateUsage", usageChecks()},

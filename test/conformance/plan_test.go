@@ -44,6 +44,9 @@ func planChecks() []check {
 				t.Errorf("want a gatewayId, got %v", got)
 			}
 			want := obj{"id": p["id"], "gatewayId": got["gatewayId"], "planName": name, "stopOnQuotaReach": true, "status": "ACTIVE"}
+			if g.since200 {
+				want["conditions"] = []any{}
+			}
 			if diff := cmp.Diff(want, got); diff != "" {
 				t.Errorf("-want, +got:\n%s", diff)
 			}

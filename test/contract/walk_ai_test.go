@@ -109,6 +109,7 @@ var walkedElsewhere = regexp.MustCompile(`^(Mcp|LlmProvider|LlmProxy) forProvide
 	`|^(Mcp|LlmProxy) forProvider\.(version|vhost|deploymentState|labels|annotations|upstream|operationPolicies|provider\.transformer|additionalProviders\[\]\.auth)\b` +
 	`|^GraphQLApi forProvider\.(deploymentState|labels|annotations|policies)\b` +
 	`|^Agent forProvider\.(context|vhost|deploymentState|labels|annotations|upstream|upstreamDefinitions|(a2a\..*\.)?(policies|resilience))\b` +
+	`|^SubscriptionPlan forProvider\.conditions\b` + // No walked gateway has them: see the plan's limits_test.go.
 	`|[fF]aultPolicies\[\]` +
 	`|^Llm(Provider|Proxy) .*\.(templateRef|idRef|apiKeyRef|valueManagedSecretRef)\.name$`)
 

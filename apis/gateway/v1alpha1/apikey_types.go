@@ -351,6 +351,12 @@ type ApiKeySpec struct { //nolint:revive // Named as the gateway names it.
 	// +optional
 	ConnectionSecretMetadata *ConnectionSecretMetadata `json:"connectionSecretMetadata,omitempty"`
 
+	// What to do before the first write of an imported key that has fields which this provider
+	// does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
+	// allows the write, which removes them. A suspension, an expiry or a leak never waits.
+	// +optional
+	UnknownFields UnknownFieldsPolicy `json:"unknownFields,omitempty"`
+
 	// Definition of the key on the gateway. The provider records the key's owner in the
 	// gateway's field externalRefId, so that field cannot be set.
 	ForProvider ApiKeyParameters `json:"forProvider"`

@@ -278,6 +278,12 @@ func (at CertificateObservation) AllEntries() []CertificateEntry {
 type CertificateSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
+	// What to do before replacing an imported bundle that has fields which this provider does
+	// not know. Refuse, which applies if unset, names the fields and uploads nothing. Erase
+	// allows the upload, which lacks them. A source with other certificates never waits.
+	// +optional
+	UnknownFields UnknownFieldsPolicy `json:"unknownFields,omitempty"`
+
 	// Usage and source of the certificates. Set exactly one source; a resource that only
 	// observes needs none. A private key is sent to the gateway only from tlsSecretRef.
 	// A source that is unreadable, or whose certificates have all expired, changes

@@ -101,6 +101,12 @@ type ManagedSecretSpec struct {
 	// +kubebuilder:default=Never
 	AdoptionPolicy HandleAdoptionPolicy `json:"adoptionPolicy,omitempty"`
 
+	// What to do before the first update of a secret that has fields which this provider
+	// does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
+	// allows the update, which removes them. Later updates remove such fields in either case.
+	// +optional
+	UnknownFields UnknownFieldsPolicy `json:"unknownFields,omitempty"`
+
 	// Definition of the secret on the gateway.
 	ForProvider ManagedSecretParameters `json:"forProvider"`
 }

@@ -440,6 +440,12 @@ type SubscriptionSpec struct {
 	// +optional
 	ConnectionSecretMetadata *ConnectionSecretMetadata `json:"connectionSecretMetadata,omitempty"`
 
+	// What to do before replacing or moving an imported or adopted subscription that has fields
+	// which this provider does not know. Refuse, which applies if unset, names the fields and
+	// keeps the subscription. Erase allows a new one without them. A leak never waits.
+	// +optional
+	UnknownFields UnknownFieldsPolicy `json:"unknownFields,omitempty"`
+
 	// Desired settings of the subscription on the gateway.
 	ForProvider SubscriptionParameters `json:"forProvider"`
 }

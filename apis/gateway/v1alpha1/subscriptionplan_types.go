@@ -62,6 +62,7 @@ const (
 
 // SubscriptionPlanParameters are the desired settings of a plan on the gateway.
 // +kubebuilder:validation:XValidation:rule="has(self.throttleLimitCount) == has(self.throttleLimitUnit)",message="throttleLimitCount and throttleLimitUnit must be given together or not at all"
+// +kubebuilder:validation:XValidation:rule="!has(self.conditions) || !has(self.throttleLimitCount) && !has(self.stopOnQuotaReach)",message="conditions cannot stand beside throttleLimitCount, throttleLimitUnit or stopOnQuotaReach; remove those three, and if an import has filled them in, set them to null in the same kubectl patch --type merge that adds conditions"
 type SubscriptionPlanParameters struct {
 	// Name of the plan, unique on the gateway. APIs list the plans they offer by this
 	// name. You can rename a plan to any unused name, and must then update the APIs
@@ -102,6 +103,21 @@ type SubscriptionPlanParameters struct {
 	// +optional
 	ThrottleLimitUnit *ThrottleLimitUnit `json:"throttleLimitUnit,omitempty"`
 
+	// The plan's limits, in place of throttleLimitCount, throttleLimitUnit and
+	// stopOnQuotaReach. They can have several windows, and count tool calls or LLM tokens.
+	// They need gateway 2.0.0-alpha or later; at an older gateway, the provider neither
+	// creates nor changes the plan. The policy subscription-validation v1 enforces only one
+	// window of requests. The list replaces all limits of the plan, and an empty list
+	// removes them. Removing the field removes them too, unless status.keepsConditions is true.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=20
+	// +kubebuilder:validation:XValidation:rule="self.all(c, c.type == 'custom' || has(c.params.limits) && size(c.params.limits) > 0)",message="each of the conditions needs at least one window in params.limits, unless its type is custom"
+	// +kubebuilder:validation:XValidation:rule="self.all(c, c.type != 'custom' || has(c.id))",message="custom conditions need an id"
+	// +kubebuilder:validation:XValidation:rule="self.all(c, !has(c.params.tokenType) || c.type == 'token-count' || c.type == 'custom')",message="params.tokenType is only for conditions of the type token-count"
+	// +kubebuilder:validation:XValidation:rule="size(self.filter(c, c.type == 'request-count')) <= 1 && size(self.filter(c, c.type == 'tool-call-count')) <= 1 && size(self.filter(c, c.type == 'token-count')) <= 1",message="conditions can have each type but custom only once; put all windows of a type into one params.limits"
+	Conditions []PlanCondition `json:"conditions,omitzero"`
+
 	// Expiry time of the plan in RFC 3339 format, for example 2026-12-31T23:59:59Z.
 	// The gateway stores the time but does not enforce it: an expired plan keeps
 	// working and accepts new subscriptions. If unset, a new plan has no expiry time.
@@ -141,6 +157,11 @@ type SubscriptionPlanObservation struct {
 	// Period of the rate limit on the gateway.
 	// +optional
 	ThrottleLimitUnit string `json:"throttleLimitUnit,omitempty"`
+	// All limits of the plan, on a gateway that has conditions. The two fields above then show
+	// only one window of requests, without its timeAmount.
+	// +optional
+	// +listType=atomic
+	Conditions []PlanCondition `json:"conditions,omitempty"`
 	// Expiry time stored on the gateway.
 	// +optional
 	ExpiryTime *metav1.Time `json:"expiryTime,omitempty"`
@@ -187,6 +208,12 @@ type SubscriptionPlanSpec struct {
 	// +kubebuilder:default=Never
 	AdoptionPolicy SubscriptionPlanAdoptionPolicy `json:"adoptionPolicy,omitempty"`
 
+	// What to do before a change of the limits of an imported or adopted plan whose
+	// conditions have parts that this provider does not know. Refuse, which applies if unset,
+	// names them and writes nothing. Erase allows the change, which removes them.
+	// +optional
+	UnknownFields UnknownFieldsPolicy `json:"unknownFields,omitempty"`
+
 	// Desired settings of the plan on the gateway. Every field can be changed. For an
 	// unset field, a new plan gets the gateway's default and an imported plan keeps
 	// its value.
@@ -213,11 +240,17 @@ type SubscriptionPlanStatus struct {
 	CreateAttempt *CreateAttempt `json:"createAttempt,omitempty"`
 
 	// Fields that the provider clears on the gateway when you remove them from the
-	// spec. Lists throttleLimitCount and expiryTime once the spec has set them. A
+	// spec. Lists throttleLimitCount, conditions and expiryTime once the spec has set them. A
 	// removed field stays in the list until the gateway has cleared it.
 	// +optional
 	// +listType=atomic
 	ClearOnRemoval []string `json:"clearOnRemoval,omitempty"`
+
+	// True if the plan had limits that only conditions can express while the spec had no
+	// conditions. Removing conditions from the spec then leaves the limits as they are,
+	// so that a revert to such a spec erases none.
+	// +optional
+	KeepsConditions bool `json:"keepsConditions,omitempty"`
 
 	// State of the plan as observed on the gateway.
 	// +optional

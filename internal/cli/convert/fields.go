@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // schema returns the schema of spec.forProvider.
@@ -52,6 +53,8 @@ func (o *object) copyFields(n *yaml.Node, s structural.Structural, path string, 
 		required := s.ValueValidation != nil && slices.Contains(s.ValueValidation.Required, name.Value)
 		switch {
 		case slices.Contains(except, name.Value), input.IsNull(value):
+		case !known && len(s.Properties) > 0 && !isEmpty(value) && o.mayLimitCallers(name.Value):
+			o.refuse(at, "may limit callers, and the provider has no such field; upgrade the plugin and the provider, or remove the field if callers may go without that limit")
 		case !known:
 			o.warn(at, "is dropped, because the provider has no such field")
 		case !required && isEmpty(value) && field.Type != "object":
@@ -65,6 +68,19 @@ func (o *object) copyFields(n *yaml.Node, s structural.Structural, path string, 
 	return out
 }
 
+var (
+	// describing matches the fields that only describe an object, also in the gateway's answers.
+	describing = regexp.MustCompile(`^(id|name|displayName|description|labels|annotations|tags|gatewayId|createdAt|createdBy|updatedAt)$`)
+	limiting   = regexp.MustCompile(`(?i)limit|quota|throttl|budget|plan|polic|condition|auth($|[^o]|ori)|secur|access|allow|deny|expos|scope|tls`)
+)
+
+// mayLimitCallers reports whether a field that the provider lacks must not be dropped. A plan, a credential or a
+// certificate exists to decide who may call and how often, so there any field may do that.
+func (o *object) mayLimitCallers(field string) bool {
+	decidesAccess := []gateway.Kind{gateway.KindSubscriptionPlan, gateway.KindSubscription, gateway.KindAPIKey, gateway.KindCertificate}
+	return limiting.MatchString(field) || slices.Contains(decidesAccess, o.kind) && !describing.MatchString(field)
+}
+
 func isEmpty(n *yaml.Node) bool { return len(n.Content) == 0 && n.Value == "" }
 
 // dropOthers warns of the fields of a mapping that are not among those that the caller reads.
@@ -75,6 +91,9 @@ func (o *object) dropOthers(n *yaml.Node, path string, read ...string) {
 // copyValue leaves a value of the wrong type as it is, for the schema to refuse.
 func (o *object) copyValue(n *yaml.Node, s structural.Structural, path string) any {
 	switch {
+	case s.XPreserveUnknownFields && o.kind == gateway.KindSubscriptionPlan:
+		// The params of a plan's condition take no values from Secrets, whatever their names are.
+		return input.Value(n, input.YAML12)
 	case s.XPreserveUnknownFields:
 		return o.params(n, path, translate.Param{})
 	case n.Kind == yaml.MappingNode && len(s.Properties) > 0:

@@ -28,7 +28,7 @@ import (
 var (
 	// selfContained are the fields that name no other object, and that decide nothing for another resource.
 	selfContained = regexp.MustCompile(`\.forProvider\.((labels|annotations|vhosts)\.|(.*\.)?(url|displayName|description|version|context|vhost|hostRewrite|` +
-		`basePath|weight|timeout|idleTimeout|connect|executionCondition|throttleLimitCount|stopOnQuotaReach|billingPlan)$)`)
+		`basePath|weight|timeout|idleTimeout|connect|executionCondition|throttleLimitCount|count|timeAmount|stopOnQuotaReach|billingPlan)$)`)
 	// Of a policy's params, only these name another object, or say where an LLM proxy must put its key.
 	outwardParam = regexp.MustCompile(`\.valueFrom\.|\.ca$|\.params\.(key|in)$`)
 	// notInNotes are further fields whose values no note on a spec reads.

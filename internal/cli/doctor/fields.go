@@ -22,13 +22,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// checkFields finds the fields of a newer gateway that the provider would erase.
+// checkFields finds the fields of a newer gateway that the provider does not know.
 func checkFields(out findings, f *facts) {
-	out.needs(f, "the fields of some or all objects", append(gateway.RoutedKinds(), gateway.KindLLMProviderTemplate)...)
+	out.needs(f, "the fields of some or all objects", gateway.ManagedKinds()...)
 	var objects []Object
 	for _, u := range f.UnknownFields() {
 		objects = append(objects, Object{Kind: u.Kind, Name: u.Handle, Detail: strings.Join(u.Paths, ", ")})
 	}
-	out.group(Warning, "objects with fields that this version does not know, and that the provider's updates erase",
+	out.group(Warning, "objects with fields that this version does not know, and that the provider's writes may erase",
 		"Add the fields to the manifests, which may need a newer provider and plugin, or manage these objects with another tool.", objects)
 }

@@ -34,7 +34,7 @@ func (e *exporter) certificates() (all []candidate) {
 		used = translate.CertificateNames(api.Spec)
 	}
 	for _, bundle := range e.objects.Certificates {
-		c := candidate{id: bundle.ID, externalName: bundle.Name, title: strconv.Quote(bundle.Name), name: bundle.Name}
+		c := candidate{id: bundle.ID, externalName: bundle.Name, title: strconv.Quote(bundle.Name), name: bundle.Name, unknown: bundle.Unknown}
 		if translate.BundleOwner(bundle.Name) != "" {
 			c.partOf = "the Certificate that uploaded it"
 		}

@@ -98,6 +98,9 @@ type candidate struct {
 	// exports of a gateway agree on names.
 	unwanted bool
 
+	// unknown has the fields that no manifest can have, for a kind whose import does not erase them unasked.
+	unknown []string
+
 	// build sets the draft's resource, without metadata and management policies.
 	build func(d *draft) error
 }
@@ -231,6 +234,9 @@ func (e *exporter) draft(ctx context.Context, kind gateway.Kind, c candidate, na
 	d := &draft{kind: kind, title: c.title, name: name, formerOwner: c.owner}
 	if err := c.build(d); err != nil {
 		d.flaws = append(d.flaws, err.Error())
+	}
+	if len(c.unknown) > 0 {
+		d.notes = append(d.notes, "the manifest lacks fields that this provider does not know: "+strings.Join(c.unknown, ", "))
 	}
 	mg := d.resource
 	mg.GetObjectKind().SetGroupVersionKind(gatewayv1alpha1.SchemeGroupVersion.WithKind(string(kind)))

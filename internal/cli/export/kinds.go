@@ -55,6 +55,7 @@ func (e *exporter) secrets() (all []candidate) {
 		c.unwanted = e.options.api != "" && len(users) == 0
 		c.build = func(d *draft) error {
 			d.resource = &v1alpha1.ManagedSecret{Spec: v1alpha1.ManagedSecretSpec{ForProvider: p}}
+			d.lacks(secret.Unknown)
 			d.needf("the value is not exported; put it into a Secret, and name that in spec.forProvider.valueSecretRef")
 			return d.compared(translate.DiffManagedSecret(translate.ManagedSecret(secret.Name, p, "", owner), &secret), nil)
 		}
@@ -79,7 +80,7 @@ func (e *exporter) plans() (all []candidate) {
 	for _, plan := range e.objects.Plans {
 		offered := func(name string) bool { return strings.EqualFold(name, plan.PlanName) } // As the gateway compares them.
 		all = append(all, candidate{
-			id: plan.ID, externalName: plan.ID, title: strconv.Quote(plan.PlanName), name: plan.PlanName, created: plan.CreatedAt,
+			id: plan.ID, externalName: plan.ID, title: strconv.Quote(plan.PlanName), name: plan.PlanName, created: plan.CreatedAt, unknown: plan.Unknown,
 			unwanted: api != nil && !used[plan.ID] && !slices.ContainsFunc(api.Spec.SubscriptionPlans, offered),
 			build: func(d *draft) error {
 				p := translate.PlanParameters(&plan)
@@ -109,6 +110,7 @@ func (e *exporter) subscriptions() (all []candidate) {
 		all = append(all, candidate{
 			id: s.ID, externalName: s.ID, title: fmt.Sprintf("%q of API %q", s.ID, s.API),
 			name: s.Parent().Handle + "-" + s.ApplicationID, hashed: true, created: s.CreatedAt, partOf: e.partOfSoftDeleted(s.Parent()),
+			unknown: s.Unknown,
 			build: func(d *draft) error {
 				mg := &v1alpha1.Subscription{Spec: v1alpha1.SubscriptionSpec{ForProvider: e.subscriptionParameters(s, planNames)}}
 				d.resource = mg
@@ -173,7 +175,7 @@ func (e *exporter) keys() (all []candidate) {
 		}
 		all = append(all, candidate{
 			id: inventory.KeyID(key.Parent, key.Name), externalName: name, title: fmt.Sprintf("%q of %s", key.Name, key.Parent),
-			name: key.Parent.Handle + "-" + key.Name, hashed: true, created: key.CreatedAt, owner: owner, partOf: partOf,
+			name: key.Parent.Handle + "-" + key.Name, hashed: true, created: key.CreatedAt, owner: owner, partOf: partOf, unknown: key.Unknown,
 			build: func(d *draft) error {
 				p := v1alpha1.ApiKeyParameters{Parent: v1alpha1.APIKeyParent{Kind: string(key.Parent.Kind), IDRef: e.reference(key.Parent.Kind, key.Parent.Handle)}}
 				if former, ok := record.ParseOwner(owner); ok && former.Namespace != e.options.namespace {

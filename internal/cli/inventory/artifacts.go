@@ -47,7 +47,7 @@ type Unknown struct {
 	Paths  []string
 }
 
-// UnknownFields returns the artifacts and templates that have unknown fields.
+// UnknownFields returns the objects that have unknown fields.
 func (g *Gateway) UnknownFields() (all []Unknown) {
 	for _, a := range g.Artifacts {
 		if paths := translate.UnknownToOwner(a.Spec, a.Metadata, a.Unknown); len(paths) > 0 {
@@ -59,6 +59,26 @@ func (g *Gateway) UnknownFields() (all []Unknown) {
 		if paths := translate.UnknownToOwner(t.Spec, t.Metadata, t.Unknown); len(paths) > 0 && !translate.IsBuiltInTemplate(t.Metadata.Name, &t) {
 			all = append(all, Unknown{gateway.KindLLMProviderTemplate, t.Metadata.Name, paths})
 		}
+	}
+	add := func(kind gateway.Kind, name string, paths []string) {
+		if len(paths) > 0 {
+			all = append(all, Unknown{kind, name, paths})
+		}
+	}
+	for _, c := range g.Certificates {
+		add(gateway.KindCertificate, c.Name, c.Unknown)
+	}
+	for _, s := range g.Secrets {
+		add(gateway.KindManagedSecret, s.Name, s.Unknown)
+	}
+	for _, p := range g.Plans {
+		add(gateway.KindSubscriptionPlan, p.PlanName, p.Unknown)
+	}
+	for _, s := range g.Subscriptions {
+		add(gateway.KindSubscription, s.ID, s.Unknown)
+	}
+	for _, k := range g.Keys {
+		add(gateway.KindAPIKey, KeyID(k.Parent, k.Name), k.Unknown)
 	}
 	return all
 }

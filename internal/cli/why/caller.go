@@ -332,6 +332,9 @@ func (f *facts) describePlan(id string) string {
 			limit += ", not enforced"
 		}
 	}
+	if translate.NeedsConditions(&p) {
+		limit = fmt.Sprintf("%s (for subscription-validation v1: %s)", translate.DescribeConditions(&p), limit)
+	}
 	state := p.Status
 	if p.ExpiryTime != nil && f.now.After(*p.ExpiryTime) {
 		state += " and expired"

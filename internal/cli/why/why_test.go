@@ -257,6 +257,11 @@ func TestReports(t *testing.T) {
 			w.subscribe("shop", "books", "ACTIVE", w.gw.Plans()[0].ID)
 			w.gw.SetPlanStatus(w.gw.Plans()[0].ID, "INACTIVE")
 		}},
+		"PlanWithConditions": {caller: "shop", want: []string{"Gold, ACTIVE, 1000 calls per 7 days (for subscription-validation v1: 1000 calls per Day)"}, setup: func(w *world) {
+			w.gw.SetVersion(emulator.Version200Alpha)
+			w.do(http.MethodPost, "/subscription-plans", `{"planName":"Gold","conditions":[{"type":"request-count","params":{"limits":[{"count":1000,"timeAmount":7,"timeUnit":"DAY"}]}}]}`)
+			w.subscribe("shop", "books", "ACTIVE", w.gw.Plans()[0].ID)
+		}},
 		"Revoked":         {setup: subscribed("REVOKED", func(*v1alpha1.Subscription) {}), caller: "shop", code: 1, want: []string{"is REVOKED", "status: ACTIVE in Subscription default/shop"}},
 		"SuspendedAccess": {setup: subscribed("INACTIVE", func(s *v1alpha1.Subscription) { compose(s) }), caller: "shop", code: 1, want: []string{"spec.suspended: false in APIAccess default/jukebox"}},
 		"Withdrawn": {caller: "shop", code: 1, want: []string{"it has no approval", "in APIProduct platform/music"}, setup: subscribed("INACTIVE", func(s *v1alpha1.Subscription) {

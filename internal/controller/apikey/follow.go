@@ -78,7 +78,11 @@ func (e *external) leavesParent(ctx context.Context, l location, desired gateway
 	case slices.ContainsFunc(e.cr.Status.AtProvider.Stale, func(n v1alpha1.StaleAPIKey) bool { return n.RestartNeeded }):
 		obstacle = "the router would miss its deletion; restart the gateway's controller, and then set the annotation " + v1alpha1.AnnotationGatewayRestartedAt + " to the current time"
 	default:
-		return true, nil
+		p := e.checkErasure(l.keys)
+		if p == nil {
+			return true, nil
+		}
+		obstacle = p.Message
 	}
 	if scheduling.KeepPolling(ctx); leadsBack {
 		return false, rules.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.parent names a former API again, but the key stays on the %s, because %s; correct that, or name the %[1]s", l.id.Parent, obstacle)

@@ -131,6 +131,9 @@ func (e *external) planRecord(ctx context.Context, s step) step {
 	if !isFormer || s.reason != "" || e.noHolder || !e.Policies.ShouldUpdate() || !worksAt(e.Now())(*key) || valueOf(*key, s.value.secret) == "" {
 		return s
 	}
+	if e.erasure(*key).Check() != nil {
+		return s // The key works with its former record too.
+	}
 	if key.Holder == "" {
 		keys, err := e.Gateway.ListAPIKeys(ctx, s.id.Parent)
 		if err != nil {

@@ -292,6 +292,9 @@ func (e *external) compare(ctx context.Context, s step) (step, error) {
 		if !mayUpdate {
 			return s, nil
 		}
+		if p := e.checkErasure(s.keys.all()); p != nil {
+			return s, p
+		}
 		s.reason, s.differences = writeplan.Differs, differences
 		return e.prepareWrite(ctx, s)
 	}
@@ -331,7 +334,7 @@ func (e *external) settle(ctx context.Context, s step) (step, error) {
 	if s.spec.problem != nil {
 		e.found.problem = s.spec.problem
 	} else {
-		e.found.applied, e.found.note, e.found.routerLacksKey = true, conditions.JoinNotes(cmp.Or(s.spec.note, note), s.value.note), e.routerLacks(*s.keys.current())
+		e.found.applied, e.found.note, e.found.routerLacksKey = true, conditions.JoinNotes(cmp.Or(s.spec.note, note), s.value.note, rules.NoteUnknown(s.keys.current().Unknown)), e.routerLacks(*s.keys.current())
 	}
 	return s, nil
 }

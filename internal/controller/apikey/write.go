@@ -103,6 +103,7 @@ func (e *external) create(ctx context.Context, s step) (unknown bool, err error)
 // A key that exists is deleted first. Gateway 1.2.0 stores a POST over an existing name, but its router
 // keeps the old value and then misses the key's deletion too.
 func (e *external) send(ctx context.Context, s step) (unknown bool, err error) {
+	e.warnOfErasure(s)
 	if s.repair != "" {
 		return false, e.repair(ctx, s)
 	}

@@ -146,6 +146,9 @@ func (e *external) planWrites(ctx context.Context, mg certificate, f facts, bund
 		return managed.ExternalObservation{}, rules.Contested(conditions.Contested([]string{f.sourceField()}))
 	}
 	if e.writes.sendsBundle() && len(e.plan.Steps) > 0 {
+		if p := f.checkErasure(mg, e.writes); p != nil {
+			return managed.ExternalObservation{}, p
+		}
 		if err := f.checkDefault(ctx, e.writes); err != nil {
 			return managed.ExternalObservation{}, err
 		}
@@ -292,6 +295,9 @@ func (e *external) compare(ctx context.Context, mg certificate, f facts, bundles
 
 func (e *external) reportApplied(ctx context.Context, mg certificate, f facts) {
 	notes := f.notes(mg.Status.AtProvider)
+	if note := rules.NoteUnknown(f.unknownFields()); note != "" {
+		notes = append(notes, note)
+	}
 	applied := conditions.Applied(strings.Join(notes, "; "))
 	if f.isRetiring() && !f.retired && e.Policies.ShouldUpdate() {
 		applied = e.whileRetiring(ctx, mg, f.superseded(), notes)

@@ -59,6 +59,9 @@ func (e *external) Update(ctx context.Context, mg certificate) (managed.External
 
 func (e *external) update(ctx context.Context, mg certificate) error {
 	f := e.facts
+	for _, c := range e.writes.remove {
+		f.erasure(mg, c).Warn(e.Recorder, mg)
+	}
 	stored, err := e.write(ctx, mg, f, e.writes)
 	if len(stored) > 0 {
 		f = f.after(stored)

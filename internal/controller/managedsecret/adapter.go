@@ -47,8 +47,9 @@ type adapter struct {
 }
 
 var (
-	_ lifecycle.DeleteChecker[object] = (*adapter)(nil)
-	_ lifecycle.UseChecker[object]    = (*adapter)(nil)
+	_ lifecycle.Replacer[managed, object] = (*adapter)(nil)
+	_ lifecycle.DeleteChecker[object]     = (*adapter)(nil)
+	_ lifecycle.UseChecker[object]        = (*adapter)(nil)
 )
 
 func (a *adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[object]) (lifecycle.Desired[body], error) {
@@ -76,6 +77,12 @@ func (*adapter) Identify(observed *object) lifecycle.Identity {
 
 func (*adapter) Diff(desired body, observed *object) ([]string, error) {
 	return translate.DiffManagedSecret(desired, observed), nil
+}
+
+func (*adapter) UnknownFields(_ managed, observed *object) []string { return observed.Unknown }
+
+func (*adapter) UnknownFieldsPolicy(mg managed) v1alpha1.UnknownFieldsPolicy {
+	return mg.Spec.UnknownFields
 }
 
 func (a *adapter) Describe(_ managed, desired body, observed *object) lifecycle.Description[object] {

@@ -164,11 +164,12 @@ func (e *external) setOutcome(ctx context.Context, f spec.Findings) {
 		// A subscription whose access has ended stays Ready, so that no tool rolls that change back.
 		e.softDeletedAPI.SetConditions(e.CR)
 	case f.Outcome == spec.Applied:
-		conditions.Set(e.CR, e.applied(ctx), xpv2.Available())
+		applied := e.applied(ctx)
+		conditions.Set(e.CR, applied.WithMessage(conditions.JoinNotes(applied.Message, rules.NoteUnknown(f.Unknown))), xpv2.Available())
 	case f.Outcome == spec.Replacing:
 		conditions.Set(e.CR, xpv2.Available(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the new token or plan is being applied; the old token works meanwhile"))
 	case f.Outcome == spec.Observed && f.Drift == "":
-		conditions.Set(e.CR, xpv2.Available(), conditions.Drifted(nil), conditions.Applied(conditions.JoinNotes(references.ExplainUnprotectedAPI(ctx, e.Kube, e.CR), e.tokens.Note())))
+		conditions.Set(e.CR, xpv2.Available(), conditions.Drifted(nil), conditions.Applied(conditions.JoinNotes(references.ExplainUnprotectedAPI(ctx, e.Kube, e.CR), e.tokens.Note(), rules.NoteUnknown(f.Unknown))))
 	case f.Outcome == spec.Observed:
 		conditions.Set(e.CR, xpv2.Available(), conditions.New(v1alpha1.TypeDrifted, corev1.ConditionTrue, "Drifted", f.Drift))
 		e.drop(v1alpha1.TypeApplied)

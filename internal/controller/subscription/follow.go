@@ -102,7 +102,7 @@ func (e *external) observeSoftDeletedAPI(ctx context.Context, in spec.Inputs, li
 	}
 	lead, status := e.leadOf(ctx, d), e.CR.CredentialStatus()
 	if lead.IsBack(status, name) && e.CR.Spec.ForProvider.APIID == nil {
-		obstacle := e.whyTokenStays(ctx, in)
+		obstacle := e.whySubscriptionStays(ctx, in, live)
 		if obstacle == "" {
 			return in, e.leaving(live)
 		}
@@ -116,7 +116,7 @@ func (e *external) observeSoftDeletedAPI(ctx context.Context, in spec.Inputs, li
 	lead.NoteLoss(status, name)
 
 	if mayFollow && d.APIRefusal == nil {
-		obstacle := e.whyTokenStays(ctx, in)
+		obstacle := e.whySubscriptionStays(ctx, in, live)
 		if obstacle == "" {
 			if softDeleted, _ := e.Gateway.ConfirmSoftDeleted(ctx, api); softDeleted {
 				return in, e.leaving(live)
@@ -134,6 +134,7 @@ func (e *external) observeSoftDeletedAPI(ctx context.Context, in spec.Inputs, li
 }
 
 func (e *external) leaving(live *gateway.Subscription) *observation {
+	spec.Erasure(e.CR, live).Warn(e.Recorder, e.CR)
 	ids := slices.DeleteFunc([]string{kubestore.SecondID(e.CR), live.ID}, func(id string) bool { return id == "" })
 	return &observation{exists: true, strays: &strays{onFormerAPI: ids}}
 }

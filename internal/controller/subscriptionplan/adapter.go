@@ -41,9 +41,11 @@ type adapter struct {
 }
 
 var (
-	_ lifecycle.Assessor[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan, desired] = adapter{}
-	_ lifecycle.Diagnoser[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan]         = adapter{}
-	_ lifecycle.LateInitializer[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan]   = adapter{}
+	_ lifecycle.Validator[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan, desired] = adapter{}
+	_ lifecycle.Replacer[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan]           = adapter{}
+	_ lifecycle.Assessor[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan, desired]  = adapter{}
+	_ lifecycle.Diagnoser[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan]          = adapter{}
+	_ lifecycle.LateInitializer[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan]    = adapter{}
 )
 
 // desired is a plan's spec, with the rules for the fields that the spec leaves out.
@@ -58,21 +60,20 @@ type desired struct {
 
 func (d desired) diff(observed *gateway.SubscriptionPlan) translate.PlanDiff {
 	diff := translate.DiffPlan(d.spec, observed, d.imported)
-	diff.Clear(d.clear)
+	diff.Clear(d.spec, d.clear)
 	return diff
 }
 
 func (a adapter) Desired(_ context.Context, mg *v1alpha1.SubscriptionPlan, in lifecycle.Input[gateway.SubscriptionPlan]) (lifecycle.Desired[desired], error) {
+	return lifecycle.Desired[desired]{State: a.desired(mg, in)}, nil
+}
+
+func (a adapter) desired(mg *v1alpha1.SubscriptionPlan, in lifecycle.Input[gateway.SubscriptionPlan]) desired {
 	d := desired{spec: mg.Spec.ForProvider, imported: in.Origin == v1alpha1.OriginImported}
-	switch {
-	case !in.Enforced, a.generation == connection.GenerationLegacy, a.ignored.has(mg, a.generation):
-	case in.Origin == v1alpha1.OriginCreated:
-		// The provider created this plan, so clear every limit that the spec does not set.
-		d.clear = translate.UnspecifiedLimits(d.spec, in.Observed)
-	default:
-		d.clear = translate.RemovedLimits(mg.Status.ClearOnRemoval, d.spec, in.Observed)
+	if in.Enforced && a.generation != connection.GenerationLegacy && !a.ignored.has(mg, a.generation) {
+		d.clear = translate.LimitsToClear(mg.Status.ClearOnRemoval, d.spec, in.Observed, in.Origin == v1alpha1.OriginCreated)
 	}
-	return lifecycle.Desired[desired]{State: d}, nil
+	return d
 }
 
 func (adapter) Identify(p *gateway.SubscriptionPlan) lifecycle.Identity {
@@ -110,6 +111,7 @@ func (a adapter) SetAtProvider(mg *v1alpha1.SubscriptionPlan, observed *gateway.
 		StopOnQuotaReach:   observed.StopOnQuotaReach,
 		ThrottleLimitCount: observed.ThrottleLimitCount,
 		ThrottleLimitUnit:  observed.ThrottleLimitUnit,
+		Conditions:         translate.PlanConditions(observed),
 		Status:             observed.Status,
 		GatewayID:          observed.GatewayID,
 		Endpoint:           p.Endpoint,
@@ -122,7 +124,8 @@ func (a adapter) SetAtProvider(mg *v1alpha1.SubscriptionPlan, observed *gateway.
 		mg.Status.AtProvider.ExpiryTime = conditions.Seconds(*observed.ExpiryTime)
 	}
 	if a.Policies.ShouldUpdate() {
-		mg.Status.ClearOnRemoval = translate.ClearOnRemoval(mg.Status.ClearOnRemoval, mg.Spec.ForProvider, observed)
+		mg.Status.KeepsConditions = translate.KeepsConditions(mg.Status, mg.Spec.ForProvider, observed)
+		mg.Status.ClearOnRemoval = translate.ClearOnRemoval(mg.Status.ClearOnRemoval, mg.Spec.ForProvider, observed, mg.Status.KeepsConditions)
 	}
 }
 
@@ -130,11 +133,11 @@ func (adapter) LateInitialize(mg *v1alpha1.SubscriptionPlan, observed *gateway.S
 	return translate.LateInitializePlan(&mg.Spec.ForProvider, observed)
 }
 
-// Inherit copies origin and clearOnRemoval from the SubscriptionPlan that mg replaces, so that renaming the
-// resource does not change which limits are cleared. It leaves out late-initialised fields: they were never
+// Inherit copies origin, clearOnRemoval and keepsConditions from the SubscriptionPlan that mg replaces, so that a
+// rename does not change which limits are cleared. It leaves out late-initialised fields: they were never
 // in a manifest, so their absence from the new manifest is not a removal.
 func (adapter) Inherit(mg, predecessor *v1alpha1.SubscriptionPlan, lateInitialized []string) {
-	mg.Status.AtProvider.Origin = predecessor.Status.AtProvider.Origin
+	mg.Status.AtProvider.Origin, mg.Status.KeepsConditions = predecessor.Status.AtProvider.Origin, predecessor.Status.KeepsConditions
 	mg.Status.ClearOnRemoval = slices.DeleteFunc(slices.Clone(predecessor.Status.ClearOnRemoval), func(f string) bool { return slices.Contains(lateInitialized, f) })
 }
 
@@ -151,12 +154,25 @@ func (a adapter) List(ctx context.Context) ([]gateway.SubscriptionPlan, error) {
 }
 
 func (a adapter) Create(ctx context.Context, d desired) (*gateway.SubscriptionPlan, error) {
-	return a.Gateway.CreateSubscriptionPlan(ctx, translate.Plan(d.spec))
+	created, err := a.Gateway.CreateSubscriptionPlan(ctx, translate.Plan(d.spec))
+	// An older replica may have answered, although Validate has met a newer one. If the plan has to stay, the next
+	// reconcile sends its conditions again, or reports the gateway.
+	if err == nil && lacksConditions(d, created) && a.Policies.ShouldDelete() && a.Gateway.DeleteSubscriptionPlan(ctx, created.ID) == nil {
+		return nil, conditionsUnsupported(ctx)
+	}
+	return created, err
 }
 
 func (a adapter) Update(ctx context.Context, mg *v1alpha1.SubscriptionPlan, d desired, observed *gateway.SubscriptionPlan) (*gateway.SubscriptionPlan, error) {
+	// After a 409, Observe has not seen the plan.
+	if err := a.Validate(ctx, mg, d, observed); err != nil {
+		return nil, err
+	}
 	body := d.diff(observed).Update
 	updated, err := a.Gateway.UpdateSubscriptionPlan(ctx, observed.ID, body)
+	if err == nil && lacksConditions(d, updated) {
+		return nil, conditionsUnsupported(ctx)
+	}
 	if err == nil && (body.ClearLimit && updated.ThrottleLimitCount != nil || body.ClearExpiry && updated.ExpiryTime != nil) {
 		a.ignored.record(mg, a.generation)
 	}

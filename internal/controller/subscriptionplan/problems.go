@@ -51,6 +51,9 @@ func (a adapter) Assess(ctx context.Context, mg *v1alpha1.SubscriptionPlan, d de
 	if note := d.diff(observed).Note; note != "" {
 		notes = append(notes, note)
 	}
+	if note := rules.NoteUnknown(observed.Unknown); note != "" {
+		notes = append(notes, note)
+	}
 	return strings.Join(notes, "; "), limitsKept(mg, observed)
 }
 

@@ -16,7 +16,8 @@ limitations under the License.
 
 // Package subscriptionplan adapts SubscriptionPlan to the shared life cycle. The gateway chooses
 // a plan's ID, so a plan is identified by its unique name. The gateway merges an update, and not
-// every gateway can clear a limit or an expiry time.
+// every gateway can clear a limit or an expiry time. A write of the limits replaces more than the throttle fields
+// show: see limits.go.
 package subscriptionplan
 
 import (

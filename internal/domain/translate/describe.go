@@ -150,6 +150,12 @@ func (d PlanDiff) Describe(spec v1alpha1.SubscriptionPlanParameters, observed *g
 	after, _ := decode(spec)
 	from, _ := before.(map[string]any)
 	to, _ := after.(map[string]any)
+	if observed.Conditions != nil {
+		from[fieldConditions] = conditionsTree(PlanConditions(observed))
+	}
+	if spec.Conditions != nil {
+		to[fieldConditions] = conditionsTree(spec.Conditions)
+	}
 	for _, path := range d.Paths {
 		name := strings.TrimPrefix(path, writeplan.ForProvider)
 		w.Changes = append(w.Changes, writeplan.Change{Path: path, From: from[name], To: to[name]})

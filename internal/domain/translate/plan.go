@@ -17,6 +17,7 @@ limitations under the License.
 package translate
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -33,6 +34,7 @@ func Plan(p v1alpha1.SubscriptionPlanParameters) gateway.SubscriptionPlanWrite {
 		BillingPlan:        p.BillingPlan,
 		StopOnQuotaReach:   p.StopOnQuotaReach,
 		ThrottleLimitCount: p.ThrottleLimitCount,
+		Conditions:         wireConditions(p.Conditions),
 	}
 	if p.ThrottleLimitUnit != nil {
 		w.ThrottleLimitUnit = string(*p.ThrottleLimitUnit)
@@ -68,17 +70,11 @@ func DiffPlan(p v1alpha1.SubscriptionPlanParameters, observed *gateway.Subscript
 	if p.BillingPlan != nil && *p.BillingPlan != observed.BillingPlan {
 		differ("billingPlan")
 	}
-	if has := observed.StopOnQuotaReach == nil || *observed.StopOnQuotaReach; p.StopOnQuotaReach != nil {
-		if *p.StopOnQuotaReach != has {
-			differ("stopOnQuotaReach")
-		}
-	} else if !has && !imported {
-		stop := true
-		d.Update.StopOnQuotaReach = &stop
-		differ("stopOnQuotaReach")
-	}
-	for _, f := range compareLimits(p, observed) {
+	for _, f := range d.compareLimits(p, observed, imported) {
 		differ(f)
+	}
+	if p.ExpiryTime != nil && (observed.ExpiryTime == nil || !sameInstant(gateway.ClampTime(p.ExpiryTime.Time), *observed.ExpiryTime)) {
+		differ(fieldExpiry)
 	}
 	var status string
 	if status, d.Note = compareStatus(p.Status, observed.Status, imported); status != "" {
@@ -88,9 +84,16 @@ func DiffPlan(p v1alpha1.SubscriptionPlanParameters, observed *gateway.Subscript
 	return d
 }
 
-// compareLimits returns the fields of the limit and the expiry that the spec sets to other
-// values. Clear handles those that the spec leaves out.
-func compareLimits(p v1alpha1.SubscriptionPlanParameters, observed *gateway.SubscriptionPlan) (differs []string) {
+// compareLimits returns the fields of the limits that the spec sets to other values. Clear handles those that the spec
+// leaves out. Limits that match are taken out of the update, because their write replaces more than the spec may show.
+func (d *PlanDiff) compareLimits(p v1alpha1.SubscriptionPlanParameters, observed *gateway.SubscriptionPlan, imported bool) (differs []string) {
+	if p.Conditions != nil {
+		if conditionsDiffer(p.Conditions, observed) {
+			return []string{fieldConditions}
+		}
+		d.Update.Conditions = nil
+		return nil
+	}
 	if p.ThrottleLimitCount != nil && p.ThrottleLimitUnit != nil {
 		if observed.ThrottleLimitCount == nil || *observed.ThrottleLimitCount != *p.ThrottleLimitCount {
 			differs = append(differs, fieldLimit)
@@ -99,10 +102,22 @@ func compareLimits(p v1alpha1.SubscriptionPlanParameters, observed *gateway.Subs
 			differs = append(differs, "throttleLimitUnit")
 		}
 	}
-	if p.ExpiryTime != nil && (observed.ExpiryTime == nil || !sameInstant(gateway.ClampTime(p.ExpiryTime.Time), *observed.ExpiryTime)) {
-		differs = append(differs, fieldExpiry)
+	if len(differs) == 0 && observed.Conditions != nil {
+		d.Update.ThrottleLimitCount, d.Update.ThrottleLimitUnit = nil, ""
+	}
+	stop := p.StopOnQuotaReach
+	if stop == nil && !imported {
+		stop = new(true)
+	}
+	if stop != nil && *stop != stopsAtQuota(observed) {
+		d.Update.StopOnQuotaReach = stop
+		differs = slices.Insert(differs, 0, fieldStop)
 	}
 	return differs
+}
+
+func stopsAtQuota(observed *gateway.SubscriptionPlan) bool {
+	return observed.StopOnQuotaReach == nil || *observed.StopOnQuotaReach
 }
 
 // compareStatus returns the status to write, if any. An unknown status is left alone.
@@ -142,15 +157,7 @@ func LateInitializePlan(p *v1alpha1.SubscriptionPlanParameters, observed *gatewa
 		p.BillingPlan = &observed.BillingPlan
 		filled = append(filled, "billingPlan")
 	}
-	if p.StopOnQuotaReach == nil && observed.StopOnQuotaReach != nil {
-		p.StopOnQuotaReach = observed.StopOnQuotaReach
-		filled = append(filled, "stopOnQuotaReach")
-	}
-	unit := v1alpha1.ThrottleLimitUnit(observed.ThrottleLimitUnit)
-	if p.ThrottleLimitCount == nil && observed.ThrottleLimitCount != nil && *observed.ThrottleLimitCount > 0 && knownUnit(unit) {
-		p.ThrottleLimitCount, p.ThrottleLimitUnit = observed.ThrottleLimitCount, &unit
-		filled = append(filled, "throttleLimitCount", "throttleLimitUnit")
-	}
+	filled = append(filled, lateInitializeLimits(p, observed)...)
 	if p.ExpiryTime == nil && observed.ExpiryTime != nil {
 		p.ExpiryTime = &metav1.Time{Time: *observed.ExpiryTime}
 		filled = append(filled, "expiryTime")
@@ -163,11 +170,28 @@ func LateInitializePlan(p *v1alpha1.SubscriptionPlanParameters, observed *gatewa
 	return filled
 }
 
-func knownUnit(u v1alpha1.ThrottleLimitUnit) bool {
-	switch u {
-	case v1alpha1.ThrottleLimitUnitMin, v1alpha1.ThrottleLimitUnitHour, v1alpha1.ThrottleLimitUnitDay, v1alpha1.ThrottleLimitUnitMonth:
-		return true
-	default:
-		return false
+// lateInitializeLimits fills either the conditions or the throttle fields, because the API server refuses both together.
+func lateInitializeLimits(p *v1alpha1.SubscriptionPlanParameters, observed *gateway.SubscriptionPlan) (filled []string) {
+	if p.Conditions != nil {
+		return nil
 	}
+	if NeedsConditions(observed) {
+		if p.ThrottleLimitCount != nil || p.StopOnQuotaReach != nil || len(PlanConditions(observed)) == 0 {
+			return nil
+		}
+		p.Conditions = plainConditions(PlanConditions(observed))
+		return []string{fieldConditions}
+	}
+	// A filled-in default would make the API server refuse a later manifest with conditions.
+	inTheWay := observed.Conditions != nil && stopsAtQuota(observed)
+	if p.StopOnQuotaReach == nil && observed.StopOnQuotaReach != nil && !inTheWay {
+		p.StopOnQuotaReach = observed.StopOnQuotaReach
+		filled = append(filled, fieldStop)
+	}
+	unit := v1alpha1.ThrottleLimitUnit(observed.ThrottleLimitUnit)
+	if p.ThrottleLimitCount == nil && observed.ThrottleLimitCount != nil && *observed.ThrottleLimitCount > 0 && windowUnits[unit] != "" {
+		p.ThrottleLimitCount, p.ThrottleLimitUnit = observed.ThrottleLimitCount, &unit
+		filled = append(filled, fieldLimit, "throttleLimitUnit")
+	}
+	return filled
 }

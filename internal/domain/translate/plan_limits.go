@@ -26,15 +26,20 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// The fields that only some gateways can clear. The count stands for the unit too.
+// The fields of a plan's limits. The count stands for the unit too.
 const (
-	fieldLimit  = "throttleLimitCount"
-	fieldExpiry = "expiryTime"
+	fieldLimit      = "throttleLimitCount"
+	fieldStop       = "stopOnQuotaReach"
+	fieldConditions = "conditions"
+	fieldExpiry     = "expiryTime"
 )
 
 // UnspecifiedLimits returns the fields that the gateway has a value for and the spec leaves out.
 func UnspecifiedLimits(p v1alpha1.SubscriptionPlanParameters, observed *gateway.SubscriptionPlan) (fields []string) {
-	if p.ThrottleLimitCount == nil && observed.ThrottleLimitCount != nil {
+	if p.Conditions == nil && NeedsConditions(observed) {
+		fields = append(fields, fieldConditions)
+	}
+	if p.Conditions == nil && p.ThrottleLimitCount == nil && observed.ThrottleLimitCount != nil {
 		fields = append(fields, fieldLimit)
 	}
 	if p.ExpiryTime == nil && observed.ExpiryTime != nil {
@@ -46,14 +51,40 @@ func UnspecifiedLimits(p v1alpha1.SubscriptionPlanParameters, observed *gateway.
 // RemovedLimits returns the unspecified fields that an earlier spec had set. Those that no spec ever
 // set came with an adopted or imported plan, or were set directly at the gateway.
 func RemovedLimits(wereSpecified []string, p v1alpha1.SubscriptionPlanParameters, observed *gateway.SubscriptionPlan) []string {
-	return slices.DeleteFunc(UnspecifiedLimits(p, observed), func(f string) bool { return !slices.Contains(wereSpecified, f) })
+	fields := UnspecifiedLimits(p, observed)
+	if p.Conditions == nil && observed.Conditions != nil && slices.Contains(wereSpecified, fieldConditions) {
+		// The removed conditions had also set what the throttle fields and stopOnQuotaReach show. An imported plan would
+		// otherwise keep their onExceed: allow.
+		wereSpecified = append(slices.Clip(wereSpecified), fieldLimit)
+		if p.StopOnQuotaReach == nil && !stopsAtQuota(observed) && !NeedsConditions(observed) {
+			fields = slices.Insert(fields, 0, fieldConditions)
+		}
+	}
+	return slices.DeleteFunc(fields, func(f string) bool { return !slices.Contains(wereSpecified, f) })
+}
+
+// LimitsToClear returns the removed limits. For a plan that the provider created it adds every other limit that the
+// spec does not set, unless only conditions can express that limit: the spec may be older than that field.
+func LimitsToClear(wereSpecified []string, p v1alpha1.SubscriptionPlanParameters, observed *gateway.SubscriptionPlan, created bool) []string {
+	if created {
+		wereSpecified = append(slices.Clip(wereSpecified), fieldExpiry)
+	}
+	if created && !hasHiddenWindows(observed) {
+		wereSpecified = append(wereSpecified, fieldLimit)
+	}
+	return RemovedLimits(wereSpecified, p, observed)
 }
 
 // ClearOnRemoval returns the next value of status.clearOnRemoval: the fields that the spec sets, and the
-// removed ones until the gateway has cleared them.
-func ClearOnRemoval(before []string, p v1alpha1.SubscriptionPlanParameters, observed *gateway.SubscriptionPlan) []string {
+// removed ones until the gateway has cleared them. keepsConditions is the result of KeepsConditions.
+func ClearOnRemoval(before []string, p v1alpha1.SubscriptionPlanParameters, observed *gateway.SubscriptionPlan, keepsConditions bool) []string {
 	fields := RemovedLimits(before, p, observed)
-	if p.ThrottleLimitCount != nil {
+	// An older gateway never gets the conditions, so their revert must clear nothing there.
+	ownsConditions := p.Conditions != nil && observed.Conditions != nil && !keepsConditions
+	if ownsConditions {
+		fields = append(fields, fieldConditions)
+	}
+	if p.ThrottleLimitCount != nil || p.Conditions != nil && !ownsConditions && slices.Contains(before, fieldLimit) {
 		fields = append(fields, fieldLimit)
 	}
 	if p.ExpiryTime != nil {
@@ -66,18 +97,44 @@ func ClearOnRemoval(before []string, p v1alpha1.SubscriptionPlanParameters, obse
 	return fields
 }
 
-// Clear adds the clearing of fields to the update.
-func (d *PlanDiff) Clear(fields []string) {
-	d.Update.ClearLimit, d.Update.ClearExpiry = slices.Contains(fields, fieldLimit), slices.Contains(fields, fieldExpiry)
+// KeepsConditions returns the next value of status.keepsConditions.
+func KeepsConditions(before v1alpha1.SubscriptionPlanStatus, p v1alpha1.SubscriptionPlanParameters, observed *gateway.SubscriptionPlan) bool {
+	neverSpecified := p.Conditions == nil && !slices.Contains(before.ClearOnRemoval, fieldConditions)
+	return NeedsConditions(observed) && (before.KeepsConditions || neverSpecified)
+}
+
+// Clear adds the clearing of fields to the update of a spec.
+func (d *PlanDiff) Clear(p v1alpha1.SubscriptionPlanParameters, fields []string) {
+	w := &d.Update
+	w.ClearLimit, w.ClearExpiry = slices.Contains(fields, fieldLimit), slices.Contains(fields, fieldExpiry)
+	if slices.Contains(fields, fieldConditions) {
+		// The throttle fields would leave the conditions of other types. One write, so that no moment is without a limit.
+		w.Conditions = wireConditions(throttleAsConditions(p))
+		w.ThrottleLimitCount, w.ThrottleLimitUnit, w.StopOnQuotaReach, w.ClearLimit = nil, "", nil, false
+	}
 	for _, f := range fields {
 		d.Paths = append(d.Paths, "spec.forProvider."+f)
 	}
 }
 
-// DescribeLimits describes the limit and the expiry time of a plan, as far as they are among the fields.
+func (d PlanDiff) writesThrottle() bool {
+	return d.Update.ThrottleLimitCount != nil || d.Update.ClearLimit
+}
+
+// ReplacesLimits reports whether the update replaces some or all of the plan's conditions.
+func (d PlanDiff) ReplacesLimits() bool { return d.Update.Conditions != nil || d.writesThrottle() }
+
+// ErasesWindows reports whether the update would erase windows that its spec cannot express.
+func (d PlanDiff) ErasesWindows(observed *gateway.SubscriptionPlan) bool {
+	return d.writesThrottle() && hasHiddenWindows(observed)
+}
+
+// DescribeLimits describes the limits and the expiry time of a plan, as far as they are among the fields.
 func DescribeLimits(fields []string, observed *gateway.SubscriptionPlan) string {
 	var all []string
-	if slices.Contains(fields, fieldLimit) {
+	if slices.Contains(fields, fieldConditions) {
+		all = append(all, "the limits "+DescribeConditions(observed))
+	} else if slices.Contains(fields, fieldLimit) {
 		all = append(all, fmt.Sprintf("a limit of %d per %s", *observed.ThrottleLimitCount, observed.ThrottleLimitUnit))
 	}
 	if slices.Contains(fields, fieldExpiry) {

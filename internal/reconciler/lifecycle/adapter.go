@@ -177,7 +177,7 @@ type Diagnoser[M resource.ModernManaged, O any] interface {
 	Diagnose(ctx context.Context, mg M, observed *O, err error) *rules.Problem
 }
 
-// A Replacer is the adapter of a kind whose update replaces the whole object. Such an update erases the
+// A Replacer is the adapter of a kind whose update replaces the object, or a part of it. Such an update erases the
 // fields that this provider does not know, such as those of a newer gateway.
 type Replacer[M resource.ModernManaged, O any] interface {
 	// UnknownFields returns the paths of the fields that an update would erase: unknown fields, and opt-in

@@ -17,11 +17,9 @@ limitations under the License.
 package lifecycle
 
 import (
+	"cmp"
 	"context"
-	"fmt"
 	"strings"
-
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
@@ -35,41 +33,44 @@ func (e *external[M, O, D]) unknownFields(mg M, object *O) []string {
 	return nil
 }
 
-// inheritedUnknownFields returns the unknown fields of an object that this resource has never written. It
-// returns nil for the resource's own object, whose unknown fields are gateway defaults or drift. If such
-// fields blocked updates, a gateway upgrade that adds a default would stop every rotation.
-func (e *external[M, O, D]) inheritedUnknownFields(mg M, o observation[M, O], origin v1alpha1.Origin) []string {
-	// An object that this resource created stays its own, even if another client's update has erased the
-	// owner annotation.
-	if o.identity.Owner == e.OwnerOf(mg).String() || origin == v1alpha1.OriginCreated && o.action == manage {
-		return nil
+// erasure describes what an update of the observed object would erase.
+func (e *external[M, O, D]) erasure(mg M, o observation[M, O], origin v1alpha1.Origin) rules.Erasure {
+	r, ok := e.adapter.(Replacer[M, O])
+	if !ok {
+		return rules.Erasure{}
 	}
-	return e.unknownFields(mg, o.object)
+	return rules.Erasure{
+		Noun: e.def.Noun, Name: cmp.Or(o.identity.Name, o.identity.ID), Paths: e.unknownFields(mg, o.object), Policy: r.UnknownFieldsPolicy(mg),
+		// An object that this resource created stays its own, even if another client's update has erased the
+		// owner annotation.
+		Own: o.identity.Owner == e.OwnerOf(mg).String() || origin == v1alpha1.OriginCreated && o.action == manage,
+	}
+}
+
+// inheritedUnknownFields returns the unknown fields of an object that this resource has never written.
+func (e *external[M, O, D]) inheritedUnknownFields(mg M, o observation[M, O], origin v1alpha1.Origin) []string {
+	if erasure := e.erasure(mg, o, origin); !erasure.Own {
+		return erasure.Paths
+	}
+	return nil
 }
 
 // checkErasure refuses a first update that would erase unknown fields, unless the spec allows that.
 func (e *external[M, O, D]) checkErasure(mg M, o observation[M, O], origin v1alpha1.Origin) error {
-	paths := e.inheritedUnknownFields(mg, o, origin)
-	r, ok := e.adapter.(Replacer[M, O])
-	if !ok || len(paths) == 0 || !e.Policies.ShouldUpdate() || r.UnknownFieldsPolicy(mg) == v1alpha1.UnknownFieldsErase {
-		return nil
+	if p := e.erasure(mg, o, origin).Check(); p != nil && e.Policies.ShouldUpdate() {
+		return p
 	}
-	return rules.Problemf(v1alpha1.ReasonRefused, "the %s %q at the gateway has fields that the spec does not set, and that an update would erase: %s; "+
-		"add them to spec.forProvider if this provider supports them, or set spec.unknownFields to Erase if the %[1]s can do without them", e.def.Noun, o.identity.ID, strings.Join(paths, ", "))
+	return nil
 }
 
-// sendUpdate updates the object, and warns first if the update erases unknown fields. A warning after the request
-// could be lost: if the response never arrives, the fields are gone, and the next reconcile cannot name them.
+// sendUpdate updates the object, and warns first if the update erases unknown fields.
 func (e *external[M, O, D]) sendUpdate(ctx context.Context, mg M, s step[M, O, D]) (*O, error) {
-	if paths := e.unknownFields(mg, s.object); len(paths) > 0 {
-		e.warnOfErasure(mg, s.observation, paths)
-	}
+	e.warnOfErasure(mg, s.observation, e.unknownFields(mg, s.object))
 	return e.adapter.Update(ctx, mg, s.desired.State, s.object)
 }
 
 func (e *external[M, O, D]) warnOfErasure(mg M, o observation[M, O], paths []string) {
-	e.Recorder.Event(mg, event.Warning("ErasesFields", fmt.Errorf("the update of the %s %q erases fields that were set at the gateway: %s; "+
-		"add them to spec.forProvider if this provider supports them, or else set them at the gateway again", e.def.Noun, o.identity.ID, strings.Join(paths, ", "))))
+	rules.Erasure{Noun: e.def.Noun, Name: cmp.Or(o.identity.Name, o.identity.ID), Paths: paths}.Warn(e.Recorder, mg)
 }
 
 // CheckOptIns returns a problem if the gateway accepted an update but dropped an opt-in field.

@@ -1268,6 +1268,119 @@ spec:
                           maxLength: 255
                           pattern: ^([^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?)?$
                           type: string
+                        conditions:
+                          description: The plan's limits, in place of throttleLimitCount,
+                            throttleLimitUnit and stopOnQuotaReach. They can have
+                            several windows, and count tool calls or LLM tokens. They
+                            need gateway 2.0.0-alpha or later; at an older gateway,
+                            the provider neither creates nor changes the plan. The
+                            policy subscription-validation v1 enforces only one window
+                            of requests. The list replaces all limits of the plan,
+                            and an empty list removes them. Removing the field removes
+                            them too, unless status.keepsConditions is true.
+                          items:
+                            description: A PlanCondition is one of a plan's limits.
+                            properties:
+                              id:
+                                description: 'Name of a custom condition: at most
+                                  63 lower-case letters, digits and hyphens, beginning
+                                  with a letter. The other types have the fixed names
+                                  requests, tool-calls and tokens, which you can leave
+                                  out.'
+                                type: string
+                              params:
+                                description: The condition's windows. A custom condition
+                                  can have any other keys instead.
+                                properties:
+                                  limits:
+                                    description: Windows that all apply at once. No
+                                      two may have the same length.
+                                    items:
+                                      description: A PlanWindow allows a count in
+                                        a length of time.
+                                      properties:
+                                        count:
+                                          description: Number that one token may use
+                                            in the window.
+                                          format: int64
+                                          maximum: 9007199254740992
+                                          minimum: 1
+                                          type: integer
+                                        timeAmount:
+                                          description: Length of the window, in timeUnit.
+                                            The default is 1.
+                                          format: int64
+                                          maximum: 9007199254740992
+                                          minimum: 1
+                                          type: integer
+                                        timeUnit:
+                                          description: Unit of the window's length.
+                                          enum:
+                                          - MINUTE
+                                          - HOUR
+                                          - DAY
+                                          - MONTH
+                                          type: string
+                                      required:
+                                      - count
+                                      - timeUnit
+                                      type: object
+                                    maxItems: 10
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                  onExceed:
+                                    description: Whether the gateway rejects calls
+                                      over a limit, which is the default, or allows
+                                      them.
+                                    enum:
+                                    - reject
+                                    - allow
+                                    type: string
+                                  tokenType:
+                                    description: Which LLM tokens a token-count condition
+                                      counts. The default is total.
+                                    enum:
+                                    - total
+                                    - prompt
+                                    - completion
+                                    type: string
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              type:
+                                description: 'What the condition counts: requests,
+                                  calls of an MCP proxy''s tools, or LLM tokens. A
+                                  custom condition only holds values for a policy
+                                  of your own.'
+                                enum:
+                                - request-count
+                                - tool-call-count
+                                - token-count
+                                - custom
+                                type: string
+                            required:
+                            - params
+                            - type
+                            type: object
+                          maxItems: 20
+                          type: array
+                          x-kubernetes-list-type: atomic
+                          x-kubernetes-validations:
+                          - message: each of the conditions needs at least one window
+                              in params.limits, unless its type is custom
+                            rule: self.all(c, c.type == 'custom' || has(c.params.limits)
+                              && size(c.params.limits) > 0)
+                          - message: custom conditions need an id
+                            rule: self.all(c, c.type != 'custom' || has(c.id))
+                          - message: params.tokenType is only for conditions of the
+                              type token-count
+                            rule: self.all(c, !has(c.params.tokenType) || c.type ==
+                              'token-count' || c.type == 'custom')
+                          - message: conditions can have each type but custom only
+                              once; put all windows of a type into one params.limits
+                            rule: size(self.filter(c, c.type == 'request-count'))
+                              <= 1 && size(self.filter(c, c.type == 'tool-call-count'))
+                              <= 1 && size(self.filter(c, c.type == 'token-count'))
+                              <= 1
                         expiryTime:
                           description: 'Expiry time of the plan in RFC 3339 format,
                             for example 2026-12-31T23:59:59Z. The gateway stores the
@@ -1336,6 +1449,12 @@ spec:
                       - message: throttleLimitCount and throttleLimitUnit must be
                           given together or not at all
                         rule: has(self.throttleLimitCount) == has(self.throttleLimitUnit)
+                      - message: conditions cannot stand beside throttleLimitCount,
+                          throttleLimitUnit or stopOnQuotaReach; remove those three,
+                          and if an import has filled them in, set them to null in
+                          the same kubectl patch --type merge that adds conditions
+                        rule: '!has(self.conditions) || !has(self.throttleLimitCount)
+                          && !has(self.stopOnQuotaReach)'
                     name:
                       description: Name of the plan within the product, which an APIAccess
                         gives in spec.plan. Changing the name removes the plan and

@@ -56,6 +56,17 @@ type Snapshots struct {
 type subscription struct {
 	APIID, SubscriptionToken, Status string
 	ThrottleLimitCount               int64
+	Conditions                       json.RawMessage
+}
+
+// ConditionsOf returns the conditions of a token's plan, or nil.
+func (s *Snapshots) ConditionsOf(token string) json.RawMessage {
+	for _, sub := range s.Subscriptions {
+		if sub.SubscriptionToken == HashOf(token) {
+			return sub.Conditions
+		}
+	}
+	return nil
 }
 
 // LimitOf returns the number of calls that a token's plan allows, or 0.

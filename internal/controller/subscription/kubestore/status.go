@@ -138,6 +138,7 @@ func (w Writer) reportLive(ctx context.Context, in spec.Inputs, s *gateway.Subsc
 
 // ReportMutable writes the status and plan of a subscription into the resource's status.
 func (w Writer) ReportMutable(ctx context.Context, d spec.Desired, s *gateway.Subscription) {
+	w.Found.Unknown = s.Unknown
 	at := &w.CR.Status.AtProvider
 	if s.ID == at.ID {
 		// A legacy gateway's answer leaves the field, which shows that an update may have changed the token.

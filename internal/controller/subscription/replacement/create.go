@@ -51,6 +51,9 @@ func (r *Replacer) createSecond(ctx context.Context, step Step) error {
 		return r.sendStatusAlone(ctx, step, err)
 	}
 	r.memory.sentToken = t.Value
+	if r.Gateway.UpdatesOnlyStatus() {
+		spec.Erasure(r.CR, &step.Live).Warn(r.Recorder, r.CR)
+	}
 	// A subscription that is suspended for a leak needs this create, even if its token and plan are the same.
 	mayBeNeedless := t.State == token.Unknown && step.Attempt.PlanID == step.Live.SubscriptionPlanID && !r.leaks.State().PublishedLeaked
 	s, err := r.postReplacement(ctx, step, step.Attempt.PlanID)

@@ -82,9 +82,14 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 		in.Refusal = r.awaitOverlap(ctx)
 	case stepKeepsID:
 		in.Refusal = r.keepsID()
+	case stepCreate:
+		// An in-place gateway keeps the owned subscription, and the end of a leaked token waits for nothing.
+		if leaks := r.leaks.State(); f.UpdatesOnlyStatus && !leaks.Replaces && !leaks.PublishedLeaked {
+			in.Refusal = spec.Erasure(r.CR, &step.Live).Check()
+		}
 	default:
 	}
-	if next == stepCreate && r.expectsConflict(step) {
+	if next == stepCreate && in.Refusal == nil && r.expectsConflict(step) {
 		if err := r.tokens.RefusePasted(ctx, step.Token, step.Baseline); err != nil && !errors.As(err, &in.Refusal) {
 			return in, nil, err
 		}

@@ -40,6 +40,9 @@ type Findings struct {
 	// TokenUnknown is true if the provider cannot tell, as after a restart.
 	TokenHeld, TokenUnknown bool
 
+	// Unknown has the subscription's fields that this provider does not know.
+	Unknown []string
+
 	// Gone is set if the gateway has lost the owned subscription.
 	Gone string
 	// Unready says why calls with the published token may fail, whatever the outcome.

@@ -339,6 +339,16 @@ spec:
                   field restores access with the same value. The lifetime goes on
                   meanwhile.
                 type: boolean
+              unknownFields:
+                description: What to do before the first write of an imported key
+                  that has fields which this provider does not know. Refuse, which
+                  applies if unset, names the fields and writes nothing. Erase allows
+                  the write, which removes them. A suspension, an expiry or a leak
+                  never waits.
+                enum:
+                - Refuse
+                - Erase
+                type: string
               writeConnectionSecretToRef:
                 description: WriteConnectionSecretToReference specifies the namespace
                   and name of a Secret to which any connection details for this managed

@@ -163,6 +163,16 @@ spec:
                 - kind
                 - name
                 type: object
+              unknownFields:
+                description: What to do before the first update of a secret that has
+                  fields which this provider does not know. Refuse, which applies
+                  if unset, names the fields and writes nothing. Erase allows the
+                  update, which removes them. Later updates remove such fields in
+                  either case.
+                enum:
+                - Refuse
+                - Erase
+                type: string
               writeConnectionSecretToRef:
                 description: WriteConnectionSecretToReference specifies the namespace
                   and name of a Secret to which any connection details for this managed
