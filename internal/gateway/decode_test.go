@@ -35,13 +35,13 @@ func TestFill(t *testing.T) {
 		want   any
 	}{
 		"Subscription": {
-			reason: "Known fields are read, others and the token are dropped, unknown status values kept.",
+			reason: "Known fields are read, others named, the token dropped, unknown status values kept.",
 			body: `{"id":"s","externalRefId":"s","apiId":"a","applicationId":"x","subscriptionPlanId":"p","billingCustomerId":"c","billingSubscriptionId":"b",
 				"gatewayId":"g","status":"suspended","createdAt":"2026-04-24T07:21:13.123456789Z","updatedAt":"2026-04-24T12:51:13.123456789+05:30","subscriptionToken":"t","new":{"a":[1]}}`,
 			got: &Subscription{},
 			want: &Subscription{
 				ID: "s", ExternalRefID: "s", APIID: "a", ApplicationID: "x", SubscriptionPlanID: "p", BillingCustomerID: "c", BillingSubscriptionID: "b",
-				GatewayID: "g", Status: "suspended", CreatedAt: at, UpdatedAt: at,
+				GatewayID: "g", Status: "suspended", CreatedAt: at, UpdatedAt: at, Unknown: []string{"new"},
 			},
 		},
 		"NumericID": {
@@ -54,7 +54,7 @@ func TestFill(t *testing.T) {
 			reason: "What cannot be converted is left unset and hides nothing else.",
 			body:   `{"id":"s","apiId":["a"],"status":{"x":1},"createdAt":"yesterday","updatedAt":7}`,
 			got:    &Subscription{},
-			want:   &Subscription{ID: "s"},
+			want:   &Subscription{ID: "s", Unknown: []string{"apiId", "status"}},
 		},
 		"Plan": {
 			reason: "Floating-point spellings are exact.",

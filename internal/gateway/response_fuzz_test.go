@@ -27,6 +27,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -91,7 +92,11 @@ func FuzzDecodeList(f *testing.F) {
 		var want struct {
 			L []Subscription `json:"l"`
 		}
-		if fill(&want, m); !slices.Equal(want.L, got) {
+		// Only the objects at the top get their unknown fields noted.
+		for i := range got {
+			got[i].Unknown = nil
+		}
+		if fill(&want, m); !slices.EqualFunc(want.L, got, func(a, b Subscription) bool { return reflect.DeepEqual(a, b) }) {
 			t.Errorf("got %v, want %v", got, want.L)
 		}
 	})

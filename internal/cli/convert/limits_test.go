@@ -39,15 +39,15 @@ func TestDroppedLimitFails(t *testing.T) {
 		kind, spec string
 		code       int
 	}{
-		{"SubscriptionPlan", "planName: Gold, burst: 5", 1},
+		{"SubscriptionPlan", "planName: Gold, burst: 5", 2},
 		{"SubscriptionPlan", "planName: Gold, description: The best", 0},
 		{"SubscriptionPlan", "planName: Gold, burst: []", 0},
-		{"Subscription", "apiId: a, subscriptionToken: {value: hunter2}, networks: [192.0.2.0/24]", 1},
-		{"RestApi", api + "rateLimit: {count: 5}", 1},
+		{"Subscription", "apiId: a, subscriptionToken: {value: hunter2}, networks: [192.0.2.0/24]", 2},
+		{"RestApi", api + "rateLimit: {count: 5}", 2},
 		{"RestApi", api + "author: Ann", 0},
 	} {
 		r := run(t, withID(tc.kind, "a", "{"+tc.spec+"}", "id-1"))
-		if fails := tc.code == 1; r.Code != tc.code || strings.Contains(r.Stderr, "may limit callers") != fails || strings.Contains(r.Stdout, "kind: "+tc.kind) == fails {
+		if fails := tc.code != 0; r.Code != tc.code || strings.Contains(r.Stderr, "may limit callers") != fails || strings.Contains(r.Stdout, "kind: "+tc.kind) == fails {
 			t.Errorf("%s: want exit code %d, got %+v", tc.spec, tc.code, r)
 		}
 	}

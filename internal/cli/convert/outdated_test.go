@@ -100,11 +100,11 @@ func TestStatedIDOverrulesRequestedID(t *testing.T) {
 }
 
 func TestUnsentSpecIsTheFirstWarning(t *testing.T) {
-	others := source("SubscriptionPlan", "p, labels: {app.kubernetes.io/instance: x}", "{planName: P, colour: red}") + "status: {id: p-1}\n"
+	others := source("SubscriptionPlan", "p, labels: {app.kubernetes.io/instance: x}", "{planName: P, description: red}") + "status: {id: p-1}\n"
 	for condition, want := range map[string]string{
 		`status: "False", observedGeneration: 2, message: hunter2`: `Subscription "shop/s" has Programmed=False`,
 		`status: "True", observedGeneration: 1`:                    `Subscription "shop/s" was edited`,
-		`status: "True", observedGeneration: 2`:                    "spec.colour is dropped",
+		`status: "True", observedGeneration: 2`:                    "spec.description is dropped",
 	} {
 		r := run(t, others+source("Subscription", "s, namespace: shop, generation: 2", subscriptionSpec)+
 			`status: {id: s-1, conditions: [{type: Accepted, status: "False"}, {type: Programmed, `+condition+"}]}\n")

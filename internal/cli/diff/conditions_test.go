@@ -47,7 +47,6 @@ func TestConditionsOfAPlan(t *testing.T) {
 	} {
 		manifest := resourceYAML("SubscriptionPlan", "a", "", "adoptionPolicy: IfUnique, forProvider: {planName: Gold, "+tc.limits+"}")
 		r := clitest.Run[Command](t, clitest.Options{Stdin: manifest}, "-f", "-", "--endpoint", tc.gw.URL())
-		t.Log(r.Stdout, r.Stderr)
 		if !strings.Contains(r.Stdout+r.Stderr, tc.want) || strings.Contains(r.Stderr, refused) != (tc.want == refused) {
 			t.Errorf("%s: want %q, got %+v", tc.limits, tc.want, r)
 		}

@@ -26,7 +26,9 @@ import (
 func checkFields(out findings, f *facts) {
 	out.needs(f, "the fields of some or all objects", gateway.ManagedKinds()...)
 	var objects []Object
-	for _, u := range f.UnknownFields() {
+	all := *f.Gateway
+	all.Secrets = f.secrets // They are only listed, since a read returns the value.
+	for _, u := range all.UnknownFields() {
 		objects = append(objects, Object{Kind: u.Kind, Name: u.Handle, Detail: strings.Join(u.Paths, ", ")})
 	}
 	out.group(Warning, "objects with fields that this version does not know, and that the provider's writes may erase",

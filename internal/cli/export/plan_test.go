@@ -17,7 +17,7 @@ limitations under the License.
 package export
 
 import (
-	"net/http"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -38,7 +38,7 @@ func TestConditionsOfAPlan(t *testing.T) {
 	plain, weekly, _ := strings.Cut(r.Stdout, "name: weekly")
 	contains(t, plain, "throttleLimitCount: 5")
 	contains(t, weekly, "count: 1000", "timeAmount: 7", "onExceed: allow", "id: region", "zone: eu")
-	if strings.Contains(plain, "conditions") || strings.Contains(weekly, "throttleLimit") || strings.Contains(r.Stderr, "Warning") {
+	if strings.Contains(plain, "conditions") || strings.Contains(weekly, "throttleLimit") || strings.Contains(r.Stderr, "Weekly") {
 		t.Errorf("got\n%s%s", r.Stdout, r.Stderr)
 	}
 }

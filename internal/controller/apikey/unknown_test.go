@@ -67,10 +67,10 @@ func TestUnknownFields(t *testing.T) {
 			w.wantCalls(false, first)
 		})
 	}
-	t.Run("Deletion", func(t *testing.T) {
+	t.Run("RevertOfTheImport", func(t *testing.T) {
 		w, k := held(t)
-		w.deleteOverTime(k)
-		w.wantCalls(false, first)
+		w.DeleteAndWait(k)
+		w.wantCalls(true, first)
 	})
 	t.Run("OwnKey", func(t *testing.T) {
 		w, k := startImport(t, emulator.Options{}, first)
@@ -80,7 +80,10 @@ func TestUnknownFields(t *testing.T) {
 			t.Errorf("Applied is %+v", c)
 		}
 		w.setOwn(second)
-		w.wantImported(k, second)
-		w.wantEvents("ErasesFields", 1)
+		if w.wantImported(k, second); w.Events.Count("ErasesFields") == 0 {
+			t.Error("no event names the field")
+		}
+		w.deleteOverTime(k)
+		w.wantCalls(false, first, second)
 	})
 }

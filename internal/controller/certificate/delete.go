@@ -35,7 +35,7 @@ import (
 // Delete deletes all bundles of the Certificate once no API needs them. It returns an error while an upload
 // whose response was lost may still add a bundle, which would be left behind.
 func (e *external) Delete(ctx context.Context, mg certificate) (managed.ExternalDelete, error) {
-	e.writes.remove = where(e.writes.remove, func(c gateway.Certificate) bool { return !slices.Contains(e.handover.awaited, c) })
+	e.writes.remove = where(e.writes.remove, func(c gateway.Certificate) bool { return !hasBundle(e.handover.awaited, c) })
 	if e.writes.isEmpty() {
 		return managed.ExternalDelete{}, e.handover.wait(e.Options.PollInterval)
 	}
@@ -94,7 +94,7 @@ func (f facts) holdsClientCAs() bool {
 // the others would lock their callers out.
 func (f facts) hasLastClientCAs() bool {
 	return f.holdsClientCAs() && !slices.ContainsFunc(f.listed, func(c gateway.Certificate) bool {
-		return f.fits(c) && !slices.Contains(f.owned(), c)
+		return f.fits(c) && !hasBundle(f.owned(), c)
 	})
 }
 
@@ -111,4 +111,8 @@ func (e *external) reportDeletionBlocked(mg certificate, r *retirement, renewal 
 	}
 	conditions.Set(mg, conditions.NotApplied(v1alpha1.ReasonCertificateInUse, message))
 	return scheduling.RetryAfter(errors.New(message), r.nextCheck(e.Now()).Sub(e.Now()))
+}
+
+func hasBundle(bundles []gateway.Certificate, c gateway.Certificate) bool {
+	return slices.ContainsFunc(bundles, func(other gateway.Certificate) bool { return other.ID == c.ID })
 }

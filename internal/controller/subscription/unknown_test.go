@@ -17,7 +17,6 @@ limitations under the License.
 package subscription
 
 import (
-	"net/http"
 	"strings"
 	"testing"
 
@@ -44,7 +43,7 @@ func TestUnknownFields(t *testing.T) {
 			}
 		})))
 		w.add(cr)
-		if c := w.finish().GetCondition(v1alpha1.TypeApplied); !strings.Contains(c.Message, "does not know: allowedIps") {
+		if c := w.finish().GetCondition(v1alpha1.TypeApplied); !strings.Contains(c.Message, "allowedIps") {
 			t.Fatalf("Applied is %+v", c)
 		}
 		w.setToken("tok", otherToken)

@@ -17,6 +17,7 @@ limitations under the License.
 package translate
 
 import (
+	"encoding/json"
 	"reflect"
 	"strings"
 	"testing"
@@ -218,6 +219,10 @@ func TestPlanLosesNothing(t *testing.T) {
 		PlanName: "Gold", BillingPlan: ptr("X"), StopOnQuotaReach: ptr(false),
 		ThrottleLimitCount: ptr(int64(1 << 53)), ThrottleLimitUnit: ptr(v1alpha1.ThrottleLimitUnitMonth),
 		ExpiryTime: &metav1.Time{Time: expiry}, Status: ptr(v1alpha1.SubscriptionPlanInactive),
+		Conditions: []v1alpha1.PlanCondition{{ID: "a", Type: "custom", Params: v1alpha1.PlanConditionParams{
+			Limits: []v1alpha1.PlanWindow{{Count: 1 << 53, TimeAmount: 2, TimeUnit: "DAY"}}, OnExceed: "allow", TokenType: "prompt",
+			Custom: map[string]json.RawMessage{"big": []byte("9007199254740993")},
+		}}},
 	}
 	for i := range reflect.ValueOf(p).NumField() {
 		if reflect.ValueOf(p).Field(i).IsZero() {
@@ -227,6 +232,8 @@ func TestPlanLosesNothing(t *testing.T) {
 	want := gateway.SubscriptionPlanWrite{
 		PlanName: "Gold", BillingPlan: ptr("X"), StopOnQuotaReach: ptr(false), ThrottleLimitCount: ptr(int64(1 << 53)),
 		ThrottleLimitUnit: "Month", ExpiryTime: &expiry, Status: "INACTIVE",
+		Conditions: []gateway.PlanCondition{{ID: "a", Type: "custom", Params: gateway.Params(
+			`{"big":9007199254740993,"limits":[{"count":9007199254740992,"timeAmount":2,"timeUnit":"DAY"}],"onExceed":"allow","tokenType":"prompt"}`)}},
 	}
 	if diff := cmp.Diff(want, Plan(p)); diff != "" {
 		t.Errorf("Plan(...): -want, +got:\n%s", diff)
