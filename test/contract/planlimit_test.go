@@ -28,6 +28,8 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -193,5 +195,35 @@ func TestPlanLimitOverflows(t *testing.T) {
 			limit(math.MaxInt32 + 1)
 			refused()
 		})
+	}
+}
+
+// The API server keeps a custom condition's keys and an empty list, and the advice in its refusal works.
+//
+// contract: P6
+func TestPlanConditions(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, emulator.Options{Version: emulator.Version200Alpha, Generation: emulator.InPlace})
+	p := w.limitedPlan(5, time.Now().Add(time.Hour))
+	w.createReady(p)
+	patch := func(fields string) error {
+		return w.kube.Patch(t.Context(), p, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"forProvider": {`+fields+`}}}`)))
+	}
+	const conditions = `"conditions": [{"id": "region", "type": "custom", "params": {"zones": ["eu"], "share": 0.5}},
+		{"type": "request-count", "params": {"limits": [{"count": 1000, "timeAmount": 7, "timeUnit": "DAY"}]}}]`
+	if err := patch(conditions); err == nil || !strings.Contains(err.Error(), "set them to null") {
+		t.Fatalf("conditions beside the throttle fields: %v", err)
+	}
+	framework.Must(t, patch(conditions+`, "throttleLimitCount": null, "throttleLimitUnit": null, "stopOnQuotaReach": null`))
+	w.ready(p)
+	if at := p.Status.AtProvider.Conditions; len(at) != 2 || string(at[0].Params.Custom["zones"]) != `["eu"]` || at[1].Params.Limits[0].TimeAmount != 7 {
+		t.Errorf("status has %+v", at)
+	}
+	framework.Must(t, patch(`"conditions": []`))
+	w.ready(p)
+	writes := w.writes()
+	w.polled(externalName(p), 3)
+	if n := w.writes() - writes; n != 0 || p.Spec.ForProvider.Conditions == nil || len(p.Status.AtProvider.Conditions) > 0 {
+		t.Errorf("%d more writes, the spec %+v, and status %+v", n, p.Spec.ForProvider, p.Status.AtProvider)
 	}
 }

@@ -24,12 +24,14 @@ import (
 	"encoding/json"
 	"fmt"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 )
 
 // Snapshots is the output of hack/tools/xds.
@@ -113,7 +115,11 @@ type chainedPolicy struct {
 }
 
 var buildReader = sync.OnceValues(func() ([]byte, error) {
-	return exec.CommandContext(context.Background(), "../../hack/tools/build.sh", "xds").Output()
+	root, err := controlplane.FindRoot()
+	if err != nil {
+		return nil, err
+	}
+	return exec.CommandContext(context.Background(), filepath.Join(root, "hack", "tools", "build.sh"), "xds").Output() //nolint:gosec // The project's own script.
 })
 
 // Replicas splits GATEWAY_XDS into the pair of addresses of each replica. The result is never empty.
