@@ -36,7 +36,7 @@ func (w world) addUnknownField(all bool) {
 	w.Advance(time.Hour)
 }
 
-// contract: U12
+// contract: U14
 func TestUnknownFields(t *testing.T) {
 	held := func(t *testing.T) (world, key) {
 		t.Helper()

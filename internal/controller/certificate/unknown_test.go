@@ -25,7 +25,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// contract: U12
+// contract: U14
 func TestUnknownFields(t *testing.T) {
 	for name, tc := range map[string]struct {
 		edit func(cert)

@@ -24,7 +24,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// contract: U12
+// contract: U14
 func TestUnknownFields(t *testing.T) {
 	s, mg := start(t, fixture.ExternalName(handle))
 	s.Gateway.AddSecret(handle, "made-by-hand")

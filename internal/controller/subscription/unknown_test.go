@@ -27,7 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
-// contract: U12
+// contract: U14
 func TestUnknownFields(t *testing.T) {
 	// start returns a world in which a new token is asked for. All subscriptions have an unknown field.
 	start := func(t *testing.T, g emulator.Generation, imported bool) *world {

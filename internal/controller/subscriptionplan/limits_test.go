@@ -318,7 +318,7 @@ func refusesConditions(w limitsWorld) {
 	w.wantApplied(0)
 }
 
-// contract: U12
+// contract: U14
 func TestUnknownPartsOfAPlan(t *testing.T) {
 	for path, addition := range map[string]string{
 		"conditions[bytes]":                 `[{"id": "bytes", "type": "bandwidth", "params": {}}]`,
