@@ -57,7 +57,7 @@ type options struct {
 	GatewayURL        string `help:"URL of a real gateway's management API, to use instead of the emulator. If the quickstart would clash with its objects, the sandbox starts without it. On exit, the sandbox deletes the objects that it created there, or only its quickstart once it has taken over any object." env:"GATEWAY_URL" placeholder:"URL"`
 	GatewayUser       string `help:"User name for the real gateway." env:"GATEWAY_USER" default:"admin"`
 	GatewayPassword   string `help:"Password for the real gateway." env:"GATEWAY_PASSWORD" default:"admin"`
-	GatewayGeneration string `help:"Gateway to emulate: ${enum}. The value in-place means 2026.10.0, and legacy means 1.2.0. Before 2026.10.0, a new plan or token replaces the subscription." env:"GATEWAY_GENERATION" enum:"2026.10.0,2026.09.24,in-place,legacy" default:"2026.10.0"`
+	GatewayGeneration string `help:"Gateway to emulate: ${enum}. The value in-place means 2026.10.0, and legacy means 1.2.0. Before 2026.10.0, a new plan or token replaces the subscription." env:"GATEWAY_GENERATION" enum:"2026.10.0,2026.09.24,2.0.0-alpha,in-place,legacy" default:"2026.10.0"`
 	Provider          string `help:"Provider binary to run. Default: the provider built into this binary." placeholder:"PATH" type:"path"`
 	LogDir            string `help:"Folder for logs. Default: provider-apiplatform/logs in your cache folder." placeholder:"DIR" type:"path"`
 }

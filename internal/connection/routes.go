@@ -72,7 +72,7 @@ func newRouteReader(table *routing.Table[routeWatcher], o *Options) *routeReader
 
 // observe returns the function that passes the outcome of a call, which begins now, on to the table.
 func (r *routeReader) observe(c gateway.Call) func(gateway.Outcome) {
-	if !c.Kind.IsRouted() {
+	if !c.Kind.HasRoutes() {
 		return func(gateway.Outcome) {}
 	}
 	began := r.table.Mark(r.o.Now())
@@ -103,7 +103,7 @@ func (r *routeReader) list(ctx context.Context, due func(gateway.Kind) bool) err
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	for _, kind := range gateway.RoutedKinds() {
+	for _, kind := range gateway.KindsWithRoutes() {
 		if !due(kind) {
 			continue
 		}
@@ -212,7 +212,7 @@ func (x Routes) Overlap(ctx context.Context, handle string) *routing.Conflict {
 		return nil
 	}
 	due := func(kind gateway.Kind) bool { return r.older(kind, routeListPolls*r.o.DriftInterval) }
-	if slices.ContainsFunc(gateway.RoutedKinds(), due) {
+	if slices.ContainsFunc(gateway.KindsWithRoutes(), due) {
 		endWait := beginWait(ctx)
 		_ = r.list(ctx, due) // The artifact was read, so a failed list of another kind is no error of its resource.
 		endWait()

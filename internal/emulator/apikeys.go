@@ -186,6 +186,9 @@ func (c keyCall) bind() (keyRequest, bool) {
 func (g *Gateway) setValue(c keyCall, k *keyRow, req keyRequest) bool {
 	const pastExpiry = "failed to generate API key: API key expiration time must be in the future"
 	hash, lengths := hashOf(req.APIKey), g.store.keyLengths
+	if lengths == nil && g.store.version.since200() {
+		lengths = &[2]int{36, 128}
+	}
 	expired := req.ExpiresAt != nil && req.ExpiresAt.Before(g.store.now())
 	taken := slices.ContainsFunc(g.store.liveKeys(), func(o *keyRow) bool { return o != k && o.hash == hash })
 	switch {

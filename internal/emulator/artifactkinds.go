@@ -57,7 +57,7 @@ var mcpKind = &artifactKind{
 var providerKind = &artifactKind{
 	collection: LLMProviders, list: "providers", noun: "LLM provider", plural: "LLM providers",
 	operations: llmOperations, adminOnly: true, hasKeys: true, llm: true, rendering: renderTwice,
-	fields:   []string{"template", "upstream", "upstreamDefinitions", "accessControl", "globalPolicies", "operationPolicies", "globalFaultPolicies", "operationFaultPolicies"},
+	fields:   []string{"template", "exposure", "upstream", "upstreamDefinitions", "accessControl", "globalPolicies", "operationPolicies", "globalFaultPolicies", "operationFaultPolicies"},
 	validate: validateProvider,
 	respond: func(f writeFailure, update bool, _ string) (int, string) {
 		const transform = "failed to transform LLM provider to API configuration: "
@@ -138,7 +138,9 @@ func validateProvider(g *Gateway, doc artifactDoc) string {
 	}
 	r.backend(spec)
 	access := value(spec.AccessControl)
-	if access.Mode != "allow_all" && access.Mode != "deny_all" {
+	if spec.Exposure == exposureNone {
+		r.withoutRoute(spec)
+	} else if access.Mode != "allow_all" && access.Mode != "deny_all" {
 		r.add("spec.accessControl.mode", "Access control mode must be either 'allow_all' or 'deny_all'")
 	}
 	for i, e := range value(access.Exceptions) {

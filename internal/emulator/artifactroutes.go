@@ -116,6 +116,9 @@ func mcpOperations(b build) []route {
 // llmOperations returns an operation for each path that the access control or a policy names, and
 // for each of the template's resources that a policy covers.
 func llmOperations(b build) (operations []route) {
+	if b.spec.Exposure == exposureNone {
+		return nil
+	}
 	access, policies := value(b.spec.AccessControl), slices.Concat(value(b.spec.OperationPolicies), value(b.spec.Policies))
 	exceptions, denyAll := value(access.Exceptions), access.Mode == "deny_all"
 	for _, method := range llmMethods(exceptions, policies) {

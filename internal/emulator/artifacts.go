@@ -173,6 +173,9 @@ func (h artifactHandlers) write(w http.ResponseWriter, r *http.Request, update b
 		fail(w, status, text)
 		return
 	}
+	if h.kind.collection == LLMProviders && value(row.doc.Spec.DeploymentState) == stateUndeployed && s.heldByModels(w, "undeploy", handle) {
+		return
+	}
 	now, status := s.nextUpdatedAt(), http.StatusOK
 	if !update {
 		row.seq, row.uuid, row.createdAt, status = s.next(), s.newID(), now, http.StatusCreated
@@ -218,6 +221,9 @@ func (h artifactHandlers) prepare(r *http.Request, update bool) (row artifactRow
 	} else if err != nil {
 		return row, &writeFailure{causeRendering, err.Error()}
 	}
+	if refusesBackend(g.store, doc.Spec) {
+		return row, &writeFailure{causeRendering, urlNotPermitted}
+	}
 	if why := h.kind.validate(g, doc); why != "" {
 		return row, &writeFailure{causeInvalid, why}
 	}
@@ -252,10 +258,15 @@ func (h artifactHandlers) delete(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	handle := a.doc.Metadata.Name
+	if h.kind.collection == LLMProviders && h.g.store.heldByModels(w, "delete", handle) {
+		return
+	}
 	usesIt := func(proxy *artifactRow) bool { return proxy.built.spec.providers()[0].ID == handle }
 	if h.kind.collection == LLMProviders && slices.ContainsFunc(newestArtifacts(h.g.store.artifacts[LLMProxies]), usesIt) {
-		// The keys are gone before the gateway finds that out.
-		h.g.store.keys = slices.DeleteFunc(h.g.store.keys, func(k *keyRow) bool { return k.Parent == "/llm-providers/"+handle })
+		if !h.g.store.version.since200() {
+			// The keys are gone before the gateway finds that out.
+			h.g.store.keys = slices.DeleteFunc(h.g.store.keys, func(k *keyRow) bool { return k.Parent == "/llm-providers/"+handle })
+		}
 		fail(w, http.StatusInternalServerError, "failed to delete configuration from database: failed to delete configuration: FOREIGN KEY constraint failed")
 		return
 	}

@@ -40,6 +40,7 @@ type artifactSpec struct {
 	Context                *string               `json:"context,omitempty"`
 	DeploymentState        *string               `json:"deploymentState,omitempty"`
 	DisplayName            string                `json:"displayName"`
+	Exposure               string                `json:"exposure,omitempty"`
 	FaultPolicies          *[]policy             `json:"faultPolicies,omitempty"`
 	GlobalFaultPolicies    *[]policy             `json:"globalFaultPolicies,omitempty"`
 	GlobalPolicies         *[]policy             `json:"globalPolicies,omitempty"`
@@ -189,8 +190,10 @@ func (s *store) parseArtifact(r *http.Request, k *artifactKind) (doc artifactDoc
 		u.Main, u.Sandbox = nil, nil
 	}
 	s.version.dropNewer(&doc.Spec)
-	if k.collection == MCPProxies && !s.version.since200() {
-		doc.Spec.SubscriptionPlans = nil
+	if !s.version.since200() {
+		if doc.Spec.Exposure = ""; k.collection == MCPProxies {
+			doc.Spec.SubscriptionPlans = nil
+		}
 	}
 	if !s.version.since2026100() {
 		doc.Spec.dropSince2026100()

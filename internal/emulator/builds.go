@@ -180,6 +180,12 @@ func (g *Gateway) CanRestart() error {
 			note(kind, handle, g.store.version.loadAuths(a.doc.Spec))
 		}
 	}
+	for kind, docs := range g.store.models {
+		for handle, doc := range docs {
+			_, err := rendered(g.store, doc.Spec)
+			note(kind, handle, err)
+		}
+	}
 	return errors.Join(errs...)
 }
 

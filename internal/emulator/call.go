@@ -74,6 +74,9 @@ type Answer struct {
 	Identity, TLSError string
 	// AskedForCertificate is true if the router asked the caller's connection for a client certificate.
 	AskedForCertificate bool
+	// CountedForPlan is true if a policy counts the call against the limits of its subscription's plan. The emulator
+	// keeps no such count.
+	CountedForPlan bool
 	// JWKS is true if the router answered with its own public keys.
 	JWKS bool
 	// Header has what policies add to the response, and the vendor's Content-Encoding.
@@ -114,7 +117,7 @@ func (s *store) call(c Call, hops int) Answer {
 
 	// A malformed query only lacks the key that a policy looks for.
 	query, _ := url.ParseQuery(strings.TrimPrefix(rawQuery, "?"))
-	p := passage{router: s.router, now: s.now(), route: twin, sent: header.Clone(), header: header, query: query, answer: &a, pool: s.trust.loaded}
+	p := passage{router: s.router, version: s.version, now: s.now(), route: twin, sent: header.Clone(), header: header, query: query, answer: &a, pool: s.trust.loaded}
 	if a.AskedForCertificate = s.asksForCertificate(c.ServerName); a.AskedForCertificate {
 		p.certificate = c.Certificate
 	}

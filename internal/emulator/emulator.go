@@ -127,6 +127,9 @@ type Options struct {
 	// APIKeyQuota is how many keys of one parent a user may have. It defaults to 10.
 	APIKeyQuota int
 
+	// Budgets switches on the budgets of gateway 2.0.0-alpha, as its setting ai_cost.budgets.enabled does.
+	Budgets bool
+
 	// Policies that the gateway image has, by name, with the major versions
 	// ("v1") of each. Nil accepts the policies of gateway 1.2.0 in their own
 	// major version, and every other name in any.

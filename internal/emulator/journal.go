@@ -250,7 +250,7 @@ func target(u *url.URL) (Kind, string) {
 	path := strings.TrimPrefix(strings.TrimPrefix(u.EscapedPath(), BasePath), basePath110)
 	parts := strings.Split(strings.TrimPrefix(path, "/"), "/")
 	kind := Kind(parts[0])
-	if artifactKindOf(kind) == nil && !slices.Contains([]Kind{Certificates, RestAPIs, SubscriptionPlans, Subscriptions, LLMProviderTemplates, Secrets}, kind) {
+	if artifactKindOf(kind) == nil && modelLists[kind] == "" && !slices.Contains([]Kind{Certificates, RestAPIs, SubscriptionPlans, Subscriptions, LLMProviderTemplates, Secrets}, kind) {
 		return "", ""
 	}
 	if len(parts) > 2 && Kind(parts[2]) == APIKeys {

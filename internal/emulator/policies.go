@@ -34,6 +34,9 @@ const (
 	policyRespond      = "respond"
 )
 
+// limiters count a call against its plan, after subscription-validation v2. All came with gateway 2.0.0-alpha.
+var limiters = []string{"subscription-request-ratelimit", "subscription-tool-ratelimit", "subscription-token-ratelimit"}
+
 // The policies in the image of gateway 1.2.0, by major version.
 var shippedPolicies = map[string][]string{
 	"v0": strings.Fields(`aws-authentication granite-guardian-prompt-injection llm-header-router
@@ -52,7 +55,8 @@ var shippedPolicies = map[string][]string{
 
 // lacksPolicy reports whether the gateway's image has a policy in no version.
 func (g *Gateway) lacksPolicy(name string) bool {
-	return slices.Contains(g.store.missingPolicies, name) || name == policyMTLS && !g.store.version.since2026100()
+	return slices.Contains(g.store.missingPolicies, name) || name == policyMTLS && !g.store.version.since2026100() ||
+		slices.Contains(limiters, name) && !g.store.version.since200()
 }
 
 // RestartWithout restarts the gateway with an image that lacks the named policies, in place of
@@ -81,9 +85,12 @@ func (s *store) skipMissingPolicies(kind Kind, routes []route) []route {
 }
 
 // hasPolicy reports whether the gateway's image has a policy in a major version.
-func (o Options) hasPolicy(name, version string) bool {
-	if o.Policies != nil {
-		return slices.Contains(o.Policies[name], version)
+func (g *Gateway) hasPolicy(name, version string) bool {
+	if name == policySubscription && version == "v2" && g.store.version.since200() {
+		return true
+	}
+	if g.options.Policies != nil {
+		return slices.Contains(g.options.Policies[name], version)
 	}
 	for major, names := range shippedPolicies {
 		if slices.Contains(names, name) {
@@ -95,8 +102,11 @@ func (o Options) hasPolicy(name, version string) bool {
 
 // A passage is a call on its way through a chain.
 type passage struct {
-	router *router
-	now    time.Time
+	router  *router
+	version Version
+	now     time.Time
+	// hasPlan is true once subscription-validation v2 has looked up the caller's plan for the limiters.
+	hasPlan bool
 	// route has the chain. Its owner's tokens and keys count.
 	route ownedRoute
 	// sent are the caller's headers, and header those for the upstream.
@@ -117,6 +127,8 @@ func (p *passage) run(s step) int {
 		if !p.router.tokens[apiToken{p.route.owner.id, hashOf(strings.TrimSpace(p.header.Get(s.tokenHeader())))}] {
 			return http.StatusForbidden
 		}
+		p.hasPlan = s.version == "v2" || s.version == "" && p.version.since200()
+		p.answer.CountedForPlan = p.answer.CountedForPlan || !p.hasPlan
 	case policyMTLS:
 		return p.authenticate(s)
 	case policyAPIKey:
@@ -134,6 +146,7 @@ func (p *passage) run(s step) int {
 		}
 		return http.StatusOK
 	default:
+		p.answer.CountedForPlan = p.answer.CountedForPlan || p.hasPlan && slices.Contains(limiters, s.name)
 		return p.admit(s)
 	}
 	return 0

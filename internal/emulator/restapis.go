@@ -304,6 +304,10 @@ func (g *Gateway) valid(w http.ResponseWriter, row *apiRow) bool {
 		fail(w, http.StatusBadRequest, err.Error())
 		return false
 	}
+	if refusesBackend(g.store, doc.Spec) {
+		fail(w, http.StatusBadRequest, urlNotPermitted)
+		return false
+	}
 	if errs := g.validateAPI(doc); len(errs) > 0 {
 		failFields(w, http.StatusBadRequest, "Configuration validation failed", errs...)
 		return false

@@ -94,6 +94,8 @@ func (s *store) apply(e event) {
 		if e.kind == RestAPIs || e.kind == MCPProxies && s.version.since200() {
 			s.loadSubscriptions()
 		}
+	case e.topic == topicArtifact && e.kind == ModelEndpoints:
+		s.loadModelEndpoints()
 	case e.topic == topicArtifact && e.kind == RestAPIs:
 		s.loadAPI(s.apis[e.artifact])
 	case e.topic == topicArtifact:
@@ -175,6 +177,8 @@ func (s *store) loadEverything() {
 			s.loadArtifact(kind, a)
 		}
 	}
+	s.provisionEndpoint()
+	s.loadModelEndpoints()
 	for _, k := range s.liveKeys() {
 		s.router.rememberKey(k)
 	}

@@ -66,9 +66,9 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 	}
 	if v.since200() {
 		// These need no login.
-		for path, status := range map[string]string{"/health": "healthy", "/ready": "ready"} {
+		for _, path := range []string{"/health", "/ready"} {
 			mux.HandleFunc("GET "+BasePath+path, func(w http.ResponseWriter, _ *http.Request) {
-				writeJSON(w, http.StatusOK, map[string]string{"status": status})
+				writeJSON(w, http.StatusOK, map[string]string{"status": "healthy"})
 			})
 		}
 	}
@@ -137,6 +137,7 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 		}
 	}
 	g.keyRoutes(mux, v)
+	g.modelRoutes(mux, v)
 	return mux
 }
 

@@ -55,8 +55,9 @@ type providerRoute struct{ name, context, host string }
 
 // A step is a policy in a chain.
 type step struct {
-	name   string
-	params map[string]any
+	// version is empty for the newest.
+	name, version string
+	params        map[string]any
 	// provider, if set, limits the step to the calls that an LLM proxy sends to that provider.
 	provider string
 	// global is true if the policy is the artifact's own, and not an operation's.
@@ -65,7 +66,7 @@ type step struct {
 
 func stepsOf(policies *[]policy) (steps []step) {
 	for _, p := range value(policies) {
-		steps = append(steps, step{name: p.Name, params: value(p.Params)})
+		steps = append(steps, step{name: p.Name, version: p.Version, params: value(p.Params)})
 	}
 	return steps
 }

@@ -128,6 +128,10 @@ type store struct {
 	keyLengths *[2]int
 	// artifacts are those of artifactKinds, by kind and handle.
 	artifacts map[Kind]map[string]*artifactRow
+	// models are the objects of modelLists, by kind and handle.
+	models map[Kind]map[string]modelDoc
+	// permittedHosts are nil if a backend may have any host.
+	permittedHosts []string
 	// unknownFields are fields of an artifact's spec that the gateway drops.
 	unknownFields []string
 	// hasFutureField is set by StoreFutureField.
@@ -169,6 +173,7 @@ func (s *store) clear() {
 	for _, k := range artifactKinds {
 		s.artifacts[k.collection] = map[string]*artifactRow{}
 	}
+	s.models = map[Kind]map[string]modelDoc{ModelEndpoints: {}, Models: {}, Budgets: {}}
 	s.events.waiting, s.events.correlationIDs = nil, map[string]bool{}
 	s.changedSubs = map[string]bool{}
 }

@@ -365,7 +365,7 @@ func (g *Gateway) validatePolicies(r *report, field string, policies *[]policy) 
 			r.add(at, "policy '%s' version must be major-only (e.g., v1); full semantic version (e.g., v1.0.0) is not allowed", p.Name)
 		case !majorRule.MatchString(version):
 			r.add(at, "invalid version format '%s' for policy '%s'; expected major-only version (e.g., v1)", version, p.Name)
-		case g.lacksPolicy(p.Name) || !g.options.hasPolicy(p.Name, version):
+		case g.lacksPolicy(p.Name) || !g.hasPolicy(p.Name, version):
 			r.add(at, "policy '%s' major version '%s' not found in loaded policy definitions", p.Name, version)
 		}
 		if _, has := value(p.Params)["mode"]; has && p.Name == policySetHeaders && g.store.version.before120() {

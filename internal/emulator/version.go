@@ -85,6 +85,7 @@ func (g *Gateway) SetVersion(v Version) {
 	g.store.lock()
 	defer g.store.mu.Unlock()
 	g.store.version = v
+	g.store.provisionEndpoint()
 	g.mux.Store(g.routes(v))
 }
 

@@ -64,8 +64,11 @@ func (a *Artifact[S]) asAny() *AnyArtifact {
 	return &AnyArtifact{apiVersion: a.APIVersion, kind: a.Kind, Metadata: a.Metadata, Spec: a.Spec, Status: a.Status, Unknown: a.Unknown}
 }
 
-// ListArtifacts is Artifacts.List for one of RoutedKinds.
+// ListArtifacts is Artifacts.List for one of KindsWithRoutes.
 func (c *Client) ListArtifacts(ctx context.Context, kind Kind) ([]AnyArtifact, error) {
+	if kind == KindModelEndpoint {
+		return c.listModelEndpoints(ctx)
+	}
 	if !kind.IsRouted() {
 		return nil, fmt.Errorf("%s is no kind of artifact", kind)
 	}

@@ -44,6 +44,7 @@ var (
 var misleadingAnswers = []misleadingAnswer{
 	{[]Kind{KindLLMProvider}, []Verb{VerbUpdate}, http.StatusBadRequest, []string{"failed to look up llm provider", "configuration not found"}, ReasonNotFound, ""},
 	{[]Kind{KindLLMProvider}, createOrUpdate, http.StatusBadRequest, []string{"failed to retrieve template", "not found"}, ReasonMissingDependency, SubjectTemplate},
+	{[]Kind{KindLLMProvider}, []Verb{VerbUpdate}, http.StatusConflict, []string{"target of model"}, ReasonInUse, ""},
 	{[]Kind{KindLLMProxy}, []Verb{VerbCreate}, http.StatusNotFound, nil, ReasonMissingDependency, SubjectProvider},
 	{llmKinds, createOrUpdate, http.StatusInternalServerError, []string{"required policy definition is missing"}, ReasonInvalid, ""},
 

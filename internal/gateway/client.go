@@ -22,6 +22,7 @@ import (
 	"net/http"
 	"net/url"
 	"strconv"
+	"sync"
 	"sync/atomic"
 	"time"
 )
@@ -117,6 +118,8 @@ type Client struct {
 	location atomic.Pointer[Endpoint]
 	// answeredAt is the time of the last successful response.
 	answeredAt atomic.Pointer[time.Time]
+	// lackedAt has the time of the last read of each optional kind, if the gateway lacked the kind then.
+	lackedAt sync.Map
 	// largeTurn is held while an answer above smallBody is in memory.
 	largeTurn turn
 

@@ -65,9 +65,10 @@ func (c *Client) ListDocuments(ctx context.Context) ([]Document, error) {
 		if r.kind.IsOptional() && (r.kind == kindWebSubAPI) != c.Location().is110() {
 			continue
 		}
-		listed, err := listAll(ctx, c, resource[Document]{
-			kind: r.kind, path: r.path, list: r.list, gatewayInfo: func(*Document) Outcome { return Outcome{} },
-		}, nil)
+		if r.kind.cameWithModels() && c.lacksModels() {
+			continue
+		}
+		listed, err := listAll(ctx, c, listOf[Document](r), nil)
 		if err != nil && !LacksKind(err) {
 			return nil, err
 		}

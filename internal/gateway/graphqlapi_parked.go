@@ -34,8 +34,6 @@ const (
 	annotationParked = "apiplatform.crossplane.io/parked"
 	// parkedPrefix matches no call, because the router compares a route with the part of a call's path before any "?".
 	parkedPrefix = "/undeployed?"
-	// noBackend ends in a dot, so that no DNS search domain can complete it.
-	noBackend = "http://undeployed.invalid."
 
 	maxContextLength = 200
 )

@@ -85,7 +85,7 @@ const kindWebSubAPI Kind = "WebSubApi"
 
 // unmanagedKinds can use secrets, and have no managed resource. Only some gateways have them.
 var unmanagedKinds = []artifactRoute{
-	{kindWebSubAPI, "websub-apis", "websubApis"},
+	{kindWebSubAPI, "websub-apis", "websubApis"}, modelEndpointsRoute, modelsRoute,
 }
 
 // traits say how the gateway treats a kind. The methods of Kind explain those without a comment.

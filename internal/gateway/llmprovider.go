@@ -33,7 +33,10 @@ type LLMProviderSpec struct {
 	Template            string                `json:"template"`
 	UpstreamDefinitions []UpstreamDefinition  `json:"upstreamDefinitions,omitempty"`
 	Upstream            AuthenticatedUpstream `json:"upstream"`
-	AccessControl       AccessControl         `json:"accessControl"`
+	AccessControl       AccessControl         `json:"accessControl,omitzero"`
+
+	// Exposure is in no manifest, so it stays an unknown field. See ServesOnlyModels.
+	Exposure string `json:"exposure,omitempty" since:"2.0.0-alpha"`
 
 	LLMPolicies
 }
@@ -86,9 +89,11 @@ type PolicyPath struct {
 // Summary implements ArtifactSpec.
 func (s LLMProviderSpec) Summary() Summary { return s.summary(s.Upstream, s.UpstreamDefinitions) }
 
-// WithVhost implements ArtifactSpec.
+// WithVhost implements ArtifactSpec. The gateway refuses a host for an LLM provider without a route.
 func (s LLMProviderSpec) WithVhost(host string) LLMProviderSpec {
-	s.Vhost = host
+	if !ServesOnlyModels(s) {
+		s.Vhost = host
+	}
 	return s
 }
 

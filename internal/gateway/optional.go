@@ -24,7 +24,7 @@ import (
 
 // IsOptional reports whether only some of the supported gateways have the kind.
 func (k Kind) IsOptional() bool {
-	return k.traits().since != "" || slices.ContainsFunc(unmanagedKinds, func(r artifactRoute) bool { return r.kind == k })
+	return k.traits().since != "" || k.cameWithModels() || slices.ContainsFunc(unmanagedKinds, func(r artifactRoute) bool { return r.kind == k })
 }
 
 // LacksKind reports whether a read failed only because the gateway does not have a kind. That does
@@ -51,7 +51,12 @@ const locationTrust = 10 * time.Second
 // both get the same 404.
 func (c *Client) explainUnknownRoute(parent, ctx context.Context, r request, e *Error) *Error {
 	kind := r.optionalKind()
-	if kind == "" || !isUnknownRoute(e) {
+	// A proxy that passes only the paths of the managed kinds must not stop their management.
+	refusedByProxy := kind.cameWithModels() && e != nil && e.Reason == ReasonForbidden && !e.Envelope
+	if e == nil {
+		c.lackedAt.Delete(kind)
+	}
+	if kind == "" || !isUnknownRoute(e) && !refusedByProxy {
 		return e
 	}
 	// Every check of routes or secrets lists the kind, right after other lists, and so needs no probe.
@@ -64,9 +69,15 @@ func (c *Client) explainUnknownRoute(parent, ctx context.Context, r request, e *
 			return e
 		}
 	}
-	e.Reason, e.Message = ReasonKindUnsupported, "the gateway does not have the kind "+string(kind)
-	if since := kind.traits().since; since != "" {
-		e.Message += "; upgrade it to " + since + " or later, and let any proxy in front of it pass /" + kind.ArtifactPath()
-	}
+	c.lackedAt.Store(kind, c.o.Now())
+	e.Reason, e.Message = ReasonKindUnsupported, lacksKindMessage(kind)
 	return e
+}
+
+func lacksKindMessage(kind Kind) string {
+	message := "the gateway does not have the kind " + string(kind)
+	if since := kind.traits().since; since != "" {
+		message += "; upgrade it to " + since + " or later, and let any proxy in front of it pass /" + kind.ArtifactPath()
+	}
+	return message
 }

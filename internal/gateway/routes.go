@@ -50,7 +50,7 @@ func (r Route) Compare(other Route) int {
 
 // ListRouted returns the routes of all artifacts of a kind.
 func (c *Client) ListRouted(ctx context.Context, kind Kind) ([]Routed, error) {
-	if !kind.IsRouted() {
+	if !kind.HasRoutes() {
 		return nil, nil
 	}
 	listed, err := c.ListArtifacts(ctx, kind)

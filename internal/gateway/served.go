@@ -151,7 +151,12 @@ func hasCORS(policies []Policy) bool {
 }
 
 // Served returns the operations of an LLM provider, without those for its template's resourceMappings.
-func (s LLMProviderSpec) Served() []ServedOperation { return s.served(s.AccessControl) }
+func (s LLMProviderSpec) Served() []ServedOperation {
+	if ServesOnlyModels(s) {
+		return nil
+	}
+	return s.served(s.AccessControl)
+}
 
 // Served returns the operations of an LLM proxy, without those for its template's resourceMappings.
 func (s LLMProxySpec) Served() []ServedOperation {

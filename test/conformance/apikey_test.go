@@ -126,7 +126,16 @@ func apiKeyChecks() []check {
 			g.want(t, http.StatusCreated, http.MethodPost, p.keys(), obj{"name": "past", "apiKey": token()})
 			g.refused(t, status, "", http.MethodPut, p.keys()+"/past", past)
 		})},
-		{fact: "a value may have any length, and the list shows nothing of five characters", run: underEachParent(func(t *testing.T, g *gatewayUnderTest, p keyParent) {
+		{fact: "from 2.0.0-alpha on, a value has 36 to 128 characters", run: since200(underEachParent(func(t *testing.T, g *gatewayUnderTest, p keyParent) {
+			for length, status := range map[int]int{35: http.StatusBadRequest, 36: http.StatusCreated, 128: http.StatusCreated, 129: http.StatusBadRequest} {
+				g.want(t, status, http.MethodPost, p.keys(), obj{"name": fmt.Sprint("key", length), "apiKey": strings.Repeat(random(), 17)[:length]})
+			}
+			g.refused(t, http.StatusBadRequest, "invalid API key value", http.MethodPut, p.keys()+"/key36", obj{"apiKey": random()})
+		}))},
+		{fact: "before that, a value may have any length, and the list shows nothing of five characters", run: underEachParent(func(t *testing.T, g *gatewayUnderTest, p keyParent) {
+			if g.since200 {
+				t.Skip("about gateways before 2.0.0-alpha")
+			}
 			for value, masked := range map[string]string{random()[:5]: "********", random() + "12345": "***12345", strings.Repeat(token(), 5) + "12345": "***12345"} {
 				body := obj{"name": "one", "apiKey": value}
 				g.want(t, http.StatusCreated, http.MethodPost, p.keys(), body)

@@ -132,6 +132,7 @@ func runOnEmulator(t *testing.T, o emulator.Options, l emulator.Listen) {
 	}
 	o.BearerTokens = map[string][]emulator.Role{"b3arer": {emulator.RoleAdmin}}
 	o.Policies = map[string][]string{"anything": {"v1"}, "subscription-validation": {"v1"}, "api-key-auth": {"v1"}, "set-headers": {"v1"}, "mtls-auth": {"v1"}, "host-rewrite": {"v1"}, "cors": {"v1"}, "oauth2-generator": {"v0"}}
+	o.Policies["subscription-request-ratelimit"] = []string{"v1"}
 	s, err := emulator.New(o).Serve(t.Context(), l)
 	if err != nil {
 		t.Fatal(err)
@@ -245,6 +246,7 @@ func run(t *testing.T, to target) {
 		{"LlmProxy", proxyChecks()},
 		{"Agent", agentChecks()},
 		{"GraphQLApi", graphQLChecks()},
+		{"Alpha", alphaChecks()},
 		{"AuthPolicy", authPolicyChecks()},
 		{"ApiKey", apiKeyChecks()},
 		{"InPlace", inPlaceChecks()},

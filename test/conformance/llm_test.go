@@ -120,14 +120,14 @@ func proxyChecks() []check {
 			handle, other := a.create(t), a.create(t)
 			g.refused(t, http.StatusInternalServerError, "Failed to update", http.MethodPut, a.path+"/"+handle, a.doc(handle, with("displayName", other)))
 		}},
-		{fact: "a proxy protects its provider from deletion, but neither that provider's keys nor its additional providers", since120: true, run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "a proxy protects its provider from deletion, but not its additional providers, nor that provider's keys before 2.0.0-alpha", since120: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			a, additional := g.proxies(t), g.providers().create(t)
 			handle := a.create(t, with("additionalProviders", []any{obj{"id": additional}}))
 			provider := field(g.get(t, a.path+"/"+handle), "spec.provider.id").(string)
 			keys := providersPath + "/" + provider + "/api-keys"
 			g.want(t, http.StatusCreated, http.MethodPost, keys, obj{"name": "key", "apiKey": token()})
 			failed(t, g.typed(t, g.admin).LLMProviders().Delete(t.Context(), provider), gateway.ReasonInUse, "")
-			wantEqual(t, "the provider's keys", nil, g.get(t, keys)["apiKeys"])
+			wantEqual(t, "the provider has keys", g.since200, g.get(t, keys)["apiKeys"] != nil)
 			g.want(t, http.StatusOK, http.MethodDelete, providersPath+"/"+additional, nil)
 		}},
 		{fact: "a changed template reaches a provider and a proxy at their next PUT, and a missing provider prevents a start", since120: true, emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {

@@ -51,6 +51,9 @@ func transportChecks() []check {
 				"/", "/version", "/health", "/ready", g.basePath + "/version", g.basePath + "/health", g.basePath + "/nothing",
 				otherPath + "/rest-apis", "/api/management/v2/rest-apis", g.basePath + "/subscriptions/a/b",
 			} {
+				if g.since200 && path == g.basePath+"/health" {
+					continue
+				}
 				for _, as := range logins {
 					a := g.do(t, request{method: http.MethodGet, url: g.url + path, as: &as})
 					if a.status != http.StatusNotFound || !strings.HasPrefix(a.header.Get("Content-Type"), "text/plain") {

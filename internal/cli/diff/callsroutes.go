@@ -61,7 +61,7 @@ func (p *preview) readRoutes(ctx context.Context, it *item) {
 		return
 	}
 	it.site.routes = map[routing.ID]gateway.Routed{}
-	for _, kind := range gateway.RoutedKinds() {
+	for _, kind := range gateway.KindsWithRoutes() {
 		listed, err := it.connection.ListRouted(ctx, kind)
 		if err != nil && !gateway.IsHidden(err) {
 			p.env.Log.Errorf("cannot check for shared routes: %s", err)

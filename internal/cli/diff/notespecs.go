@@ -105,7 +105,7 @@ func (it *item) servedAs() (routing.ID, bool) {
 
 func listSpecs(ctx context.Context, at *gateway.Client) map[routing.ID]gateway.AnySpec {
 	specs := map[routing.ID]gateway.AnySpec{}
-	for _, kind := range gateway.RoutedKinds() {
+	for _, kind := range gateway.KindsWithRoutes() {
 		// The snapshot has these lists, without the pruned objects, and readRoutes has reported any failure.
 		listed, _ := at.ListArtifacts(ctx, kind)
 		for _, a := range listed {

@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -292,6 +293,10 @@ func notePolicies(ctx context.Context, it *item, spec []byte) {
 					s.policies[used], s.policies[policy{name: used.name}] = true, true // No version stands for any.
 				}
 			}
+		}
+		// The provider fills in that version by itself, and every gateway with the policy has it.
+		if wanted == (policy{routing.PolicySubscription, translate.SubscriptionV1}) && s.policies[policy{name: wanted.name}] {
+			continue
 		}
 		if !s.policies[wanted] && !it.unknowns.isIn(wanted.name) && !it.unknowns.isIn(wanted.version) {
 			it.note(fmt.Sprintf("no object at the gateway uses the policy %s; check its name and version, since the gateway refuses a policy that it lacks",

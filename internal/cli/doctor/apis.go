@@ -47,7 +47,7 @@ func checkUnmanagedAPIs(out findings, f *facts) {
 	for i := range f.Artifacts {
 		a := &f.Artifacts[i]
 		api, created := gateway.APIKeyParent{Kind: a.Kind(), Handle: a.Metadata.Name}, cmp.Or(a.Status, &gateway.ResourceStatus{}).CreatedAt
-		if f.cluster.Owner(api.Kind, api.Handle, created) != nil {
+		if f.cluster.Owner(api.Kind, api.Handle, created) != nil || gateway.ServesOnlyModels(a.Spec) {
 			continue
 		}
 		owner, hasOwner := record.ParseOwner(a.Metadata.Annotations[v1alpha1.AnnotationOwner])

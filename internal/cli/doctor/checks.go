@@ -41,10 +41,10 @@ type check struct {
 func checks() []check {
 	return []check{
 		{"startup", checkStartup}, {"capacity", checkCapacity}, {"policies", checkPolicies}, {"policies", checkKeyPolicies}, {"contexts", checkContexts},
-		{"access", checkAccess}, {"permissions", checkPermissions}, {"approvals", checkApprovals},
+		{"policies", checkLimiters}, {"access", checkAccess}, {"permissions", checkPermissions}, {"approvals", checkApprovals},
 		{"expiry", checkExpiry}, {"plans", checkPlans}, {"fields", checkFields}, {"owners", checkOwners}, {"owners", checkUnmanagedAPIs},
 		{"owners", checkUnusedSecrets}, {"owners", checkLostTokens}, {"owners", checkEditedTokens}, {"specs", checkSpecs},
-		{"upgrade", checkUpgrade},
+		{"owners", checkLeftOut}, {"upgrade", checkUpgrade},
 	}
 }
 
@@ -136,11 +136,8 @@ func checkPolicies(out findings, f *facts) {
 	for _, s := range f.Subscriptions {
 		subscriptions[s.API]++
 	}
-	var open, partly, conditional, unlimited []Object
+	var open, partly, conditional []Object
 	for _, api := range f.APIs {
-		if version := translate.UnknownSubscriptionPolicy(api.Spec); version != "" && isDeployed(api) {
-			unlimited = append(unlimited, Object{Kind: gateway.KindRestAPI, Name: api.Metadata.Name, Detail: version})
-		}
 		n := subscriptions[api.Metadata.Name]
 		if n == 0 && len(api.Spec.SubscriptionPlans) == 0 || !isDeployed(api) {
 			continue
@@ -166,8 +163,6 @@ func checkPolicies(out findings, f *facts) {
 		"Unless an operation is meant to be public, add {name: subscription-validation, version: v1} to its policies.", partly)
 	out.group(Warning, "APIs that have subscriptions or plans, and check tokens and limits only under a condition",
 		"Remove the executionCondition of subscription-validation, unless the calls that do not meet it are meant to be public.", conditional)
-	out.group(Warning, "APIs whose subscription-validation has no version, or a version that is not known to enforce the limits of plans",
-		"Set version: v1, or check that a call over the limit fails.", unlimited)
 }
 
 // isDeployed prefers status, because a create ignores spec.deploymentState.

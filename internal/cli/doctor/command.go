@@ -181,6 +181,7 @@ func (c *Command) gather(ctx context.Context, env *command.Env, gw *connect.Gate
 	client := gateway.New(options)
 	// The values of secrets are of no use here, so they are not read.
 	kinds := slices.DeleteFunc(gateway.ManagedKinds(), func(k gateway.Kind) bool { return k == gateway.KindManagedSecret })
+	kinds = append(kinds, gateway.KindModelEndpoint, gateway.KindModel, gateway.KindBudget)
 	objects, err := inventory.Read(ctx, client, env.Log, inventory.Options{Kinds: kinds})
 	if err != nil {
 		return nil, err

@@ -26,7 +26,7 @@ import (
 
 // checkContexts reports each object that shares a route, with the first such route.
 func checkContexts(out findings, f *facts) {
-	out.needs(f, "some or all routes", gateway.RoutedKinds()...)
+	out.needs(f, "some or all routes", gateway.KindsWithRoutes()...)
 	all := f.Routed()
 	var shared []Object
 	for _, a := range all {

@@ -46,7 +46,7 @@ func checkSpecs(out findings, f *facts) {
 			continue // There is no spec to correct.
 		}
 		for _, n := range append(notes, celnote.Notes(g.Specs[id])...) {
-			if !n.OnSubscriptions { // checkPolicies reports those.
+			if !n.OnSubscriptions { // checkPolicies and checkLimiters report those.
 				objects[n] = append(objects[n], Object{Kind: id.Kind, Name: id.Handle})
 			}
 		}

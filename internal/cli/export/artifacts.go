@@ -47,6 +47,7 @@ func artifacts[S gateway.ArtifactSpec[S]](e *exporter, build func(*draft, *gatew
 	for _, a := range gateway.Only[S](e.objects.Artifacts) {
 		c := artifactCandidate(&a)
 		c.unwanted = e.options.api != "" && (gateway.KindOf[S]() != gateway.KindRestAPI || c.id != e.options.api)
+		c.unwanted = c.unwanted || gateway.ServesOnlyModels(a.Spec) // See reportLeftOut.
 		if api := (gateway.APIKeyParent{Kind: gateway.KindOf[S](), Handle: c.id}); e.softDeleted[api] {
 			c.partOf = fmt.Sprintf("the deleted resource %s, and is soft-deleted; %s", c.owner, remedy.RestoreSoftDeleted(api))
 		}

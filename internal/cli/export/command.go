@@ -98,6 +98,7 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 		e.reportStale(env.Log, c.OutputDir, result.drafts)
 	}
 	e.reportFormerOwners(env.Log, result)
+	reportLeftOut(env.Log, objects)
 	report(env.Log, objects.Failed, result)
 	if env.Log.Errors() > 0 {
 		return command.ErrFindings

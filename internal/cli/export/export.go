@@ -94,8 +94,8 @@ type candidate struct {
 	owner string
 	// partOf describes the owner of an object that cannot have a manifest of its own, even with --take-over.
 	partOf string
-	// unwanted is true if --api leaves the object out. Its name is still reserved, so that all
-	// exports of a gateway agree on names.
+	// unwanted is true if --api leaves the object out, or no manifest can describe it. Its name is still
+	// reserved, so that all exports of a gateway agree on names.
 	unwanted bool
 
 	// unknown has the fields that no manifest can have, for a kind whose import does not erase them unasked.

@@ -21,9 +21,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// Routed returns the artifacts of all kinds, with their routes.
+// Routed returns the artifacts of all kinds and the model endpoints, with their routes.
 func (g *Gateway) Routed() (all []gateway.Routed) {
-	for _, a := range g.Artifacts {
+	for _, a := range g.WithRoutes() {
 		all = append(all, a.Routed())
 	}
 	return all

@@ -51,6 +51,11 @@ type Gateway struct {
 	Templates     []gateway.LLMProviderTemplate
 	Keys          []Key
 
+	// These have no managed resource. See LeftOut.
+	ModelEndpoints []gateway.AnyArtifact
+	Models         []gateway.Model
+	Budgets        []gateway.Budget
+
 	// Failed has an error for each kind whose list may be incomplete, usually for lack of a role.
 	Failed map[gateway.Kind]error
 	// Lacks has the kinds that are newer than the gateway.
@@ -194,7 +199,8 @@ func (r *reader) lists() []request {
 	return requests
 }
 
-func (r *reader) details() (requests []request) {
+func (r *reader) details() []request {
+	requests := r.models()
 	for i := range r.Secrets {
 		requests = append(requests, r.secret(&r.Secrets[i]))
 	}

@@ -35,6 +35,7 @@ func warnOfSpec(env *command.Env, api *v1alpha1.RestApi, d *document) {
 		env.Log.Warnf("cannot check the spec of %s %q: %s", v1alpha1.RestApiKind, api.Name, err)
 		return
 	}
+	body = translate.PinValidation(body, nil, true)
 	for _, note := range append(specnote.Of(body.Spec), celnote.Notes(body.Spec)...) {
 		if len(greedy) > 0 && note.IsOfGreedyParameter() {
 			continue // The warning says the same, and its correction survives the next --into.

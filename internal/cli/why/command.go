@@ -122,7 +122,7 @@ func (c *Command) gather(ctx context.Context, env *command.Env, asked call) (*fa
 		return nil, err
 	}
 	// The first read finds the route, so that the second lists the subscriptions and keys of one artifact.
-	all, err := inventory.Read(ctx, gw.Client, env.Log, inventory.Options{Kinds: gateway.RoutedKinds(), Parents: func(gateway.APIKeyParent) bool { return false }})
+	all, err := inventory.Read(ctx, gw.Client, env.Log, inventory.Options{Kinds: gateway.KindsWithRoutes(), Parents: func(gateway.APIKeyParent) bool { return false }})
 	if err != nil {
 		return nil, err
 	}

@@ -27,6 +27,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -59,7 +60,8 @@ type Report struct {
 	Backend  string   `json:"backend,omitempty"`
 	Unknown  []string `json:"unknown,omitempty"`
 
-	// Notes say what a restart of the controller, which nothing shows, would do to the call. They change no verdict.
+	// Notes say what a restart of the controller, which nothing shows, would do to the call, and whether its plan's
+	// limits may go unenforced. They change no verdict.
 	Notes []string `json:"notes,omitempty"`
 }
 
@@ -88,13 +90,21 @@ const reachesBackend = "the call goes to the backend, unless a rate limit is spe
 func decide(c call, f *facts) *Report {
 	r, all := &Report{}, routesOf(f.artifacts)
 	r.doubt(f.unseenRoutes(c, all)...)
-	if best, vhost := takers(c, all); len(best) > 0 {
+	var onLimits []string
+	if best, vhost := takers(c, all); len(best) > 0 && best[0].of.Kind == gateway.KindModelEndpoint {
+		r.Route = best[0].String()
+		f.judgeRivals(r, best)
+		r.doubt("the keys and Models of a model endpoint are beyond this command")
+	} else if len(best) > 0 {
 		r.Route, r.Notes = best[0].String(), f.restartNotes(best[0].of)
 		f.judgeRivals(r, best)
 		r.doubt(best[0].of.skippedPolicy())
 		f.judgePolicies(r, c, best[0])
 		if r.Status == 0 {
 			r.Backend = f.backendOf(best[0], c)
+			if n := specnote.OfLimitsIn(best[0].Policies).String(); n != "" {
+				onLimits = []string{n}
+			}
 		}
 	} else if near, miss, ok := nearest(c, all, vhost); ok {
 		r.Nearest = near.String()
@@ -112,6 +122,7 @@ func decide(c call, f *facts) *Report {
 	default:
 		r.Verdict, r.Reason = Passes, cmp.Or(r.Reason, reachesBackend)
 	}
+	r.Notes = append(r.Notes, onLimits...)
 	return r
 }
 
@@ -168,6 +179,10 @@ func paramsOf(p gateway.Policy) (known params, ok bool) {
 // neverRefuse are the policies that let every call go on as it is.
 var neverRefuse = []string{"log-message", "analytics-header-filter", "llm-cost", "host-rewrite"}
 
+func hasKnownVersion(p gateway.Policy) bool {
+	return slices.Contains([]string{"", "v0", "v1"}, p.Version) || p.Name == policyToken && p.Version == translate.SubscriptionV2
+}
+
 func isCORS(p gateway.Policy) bool { return p.Name == "cors" }
 
 func (f *facts) judgePolicies(r *Report, c call, rt route) {
@@ -181,7 +196,7 @@ func (f *facts) judgePolicies(r *Report, c call, rt route) {
 		case p.Name == "set-headers" || p.Name == "remove-headers":
 			changedBy += strings.ToLower(string(p.Params))
 		case slices.Contains(neverRefuse, p.Name), strings.HasSuffix(p.Name, "-ratelimit"), isCORS(p) && c.method != http.MethodOptions:
-		case !guards && p.Name != "respond", !slices.Contains([]string{"", "v0", "v1"}, p.Version):
+		case !guards && p.Name != "respond", !hasKnownVersion(p):
 			r.doubt(fmt.Sprintf("the policy %s is beyond this command, and may answer the call", r.Policies[i]))
 		case !readable:
 			r.doubt(fmt.Sprintf("only the gateway can work out the params of the policy %s", p.Name))

@@ -99,7 +99,7 @@ func (a *artifact) edit(change string) string {
 }
 
 func artifactsOf(g *inventory.Gateway, c *inventory.Cluster) (all []*artifact) {
-	for _, l := range g.Artifacts {
+	for _, l := range g.WithRoutes() {
 		s := l.Spec.Summary()
 		a := &artifact{Routed: l.Routed(), spec: l.Spec, version: s.Version, context: routing.ContextOf(l.Spec), unknownFields: l.Unknown}
 		a.owner = c.Owner(a.Kind, l.Metadata.Name, cmp.Or(l.Status, &gateway.ResourceStatus{}).CreatedAt)

@@ -89,11 +89,14 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 	a.shared.SetAtProvider(mg, observed, p)
 }
 
-// CheckDelete blocks the deletion of an LLM provider that an LLM proxy uses. For a proxy's default
+// CheckDelete blocks the deletion of an LLM provider that a Model or an LLM proxy uses. For a proxy's default
 // provider, the gateway refuses the DELETE, but only after it has deleted the provider's keys. It does
 // delete an additional provider, and then fails at its next start. The proxies are listed live, and a
 // failed list blocks the deletion too.
 func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Event, error) {
+	if err := a.awaitModels(ctx, observed); err != nil {
+		return nil, err
+	}
 	proxies, err := a.Gateway.LLMProxies().List(ctx)
 	usersAmong := func(proxies []gateway.LLMProxy) []string {
 		return translate.ProviderUsers(observed.Metadata.Name, proxies)
@@ -115,6 +118,9 @@ func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Even
 }
 
 func (a adapter) InUse(ctx context.Context, observed *object) (bool, error) {
+	if models, err := a.modelsOf(ctx, observed); err != nil || len(models) > 0 {
+		return len(models) > 0, err
+	}
 	proxies, err := a.Gateway.LLMProxies().List(ctx)
 	return len(translate.ProviderUsers(observed.Metadata.Name, proxies)) > 0, err
 }

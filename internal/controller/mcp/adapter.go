@@ -44,6 +44,7 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	if auth := state.Spec.Upstream.Auth; auth != nil {
 		auth.Value = set.Auth(ctx, "spec.forProvider.upstream.auth", p.Upstream.Auth)
 	}
+	state = translate.PinValidation(state, in.Observed, a.Policies.ShouldUpdate())
 	return gatewaysecrets.Attach(ctx, set, routeguard.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 }
 

@@ -59,6 +59,7 @@ func (a adapter) Desired(ctx context.Context, mg *v1alpha1.RestApi, in lifecycle
 	if err != nil {
 		return lifecycle.Desired[gateway.RestAPIWrite]{}, err
 	}
+	body = translate.PinValidation(body, apiOf(in.Observed), a.Policies.ShouldUpdate())
 	body = routeguard.HideUndeployed(a.Env, body, apiOf(in.Observed))
 	desired, err := gatewaysecrets.Attach(ctx, set, body, apiOf(in.Observed), func(w gateway.RestAPIWrite, _ *gateway.RestAPI) ([]string, error) {
 		return a.Diff(w, in.Observed)

@@ -81,6 +81,9 @@ func (c Conflict) Remedy() string {
 	if c.Spelling != "" {
 		return "use that spelling, or change it in all APIs at once, because the router refuses the routes of all APIs if a host has two"
 	}
+	if c.With.Kind == gateway.KindModelEndpoint {
+		return move + "; a model endpoint has no resource, and the gateway's setting controller.models.endpoint moves or turns off the one that it provisions"
+	}
 	if !c.With.Deployed {
 		return move + ", or delete the other object, which is undeployed but keeps its policies. A deletion ends its tokens and keys for good"
 	}

@@ -52,7 +52,7 @@ func hasPolicy(policies []gateway.Policy, name string) bool {
 	return slices.ContainsFunc(policies, func(p gateway.Policy) bool { return p.Name == name })
 }
 
-// uncheckedSubscriptions finds plans that subscription-validation does not enforce. No other policy checks tokens and limits.
+// uncheckedSubscriptions finds plans that subscription-validation does not enforce. No other policy checks tokens.
 func uncheckedSubscriptions(spec gateway.AnySpec) []Note {
 	const policy = "the policy " + routing.PolicySubscription
 	if s, _ := spec.(gateway.GraphQLAPISpec); hasPolicy(s.Policies, routing.PolicySubscription) {
@@ -65,7 +65,7 @@ func uncheckedSubscriptions(spec gateway.AnySpec) []Note {
 	everyOperation, everyCall := translate.ChecksSubscriptions(s)
 	offersPlans, public := len(s.SubscriptionPlans) > 0, translate.PublicOperations(s)
 	var n Note
-	switch version := translate.UnknownSubscriptionPolicy(s); {
+	switch {
 	case offersPlans && len(public) > 0:
 		n = Note{
 			Field: "these operations", Effect: "need no subscription, because they lack " + policy + ": " + strings.Join(public, ", "),
@@ -78,16 +78,6 @@ func uncheckedSubscriptions(spec gateway.AnySpec) []Note {
 		}
 	case offersPlans && !everyCall:
 		n = Note{Field: "calls that do not meet the executionCondition of " + policy, Effect: "need no subscription", Correction: "remove the condition to check every call"}
-	case version == translate.NoPolicyVersion:
-		n = Note{
-			Field: policy, Effect: "has no version, so an upgrade of the gateway can switch to a version that enforces no limits of plans",
-			Correction: "set version: v1", Lacks: "version",
-		}
-	case version != "":
-		n = Note{
-			Field: policy + " " + version, Effect: "is not known to enforce the limits of plans",
-			Correction: "use v1, or check that a call over the limit fails", Lacks: "version",
-		}
 	default:
 		return nil
 	}

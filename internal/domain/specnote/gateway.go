@@ -122,7 +122,7 @@ func takenHost(g Gateway, out ByArtifact) {
 			takers[id] = hostField(spec)
 		case api.Upstream.Sandbox != nil && api.Vhosts != nil && fits(strings.ToLower(api.Vhosts.Sandbox)):
 			takers[id] = "vhosts.sandbox"
-		case slices.Contains(hosts, "*") && !behindProxy[id]:
+		case slices.Contains(hosts, "*") && !behindProxy[id] && !gateway.ServesOnlyModels(spec):
 			displaced = append(displaced, id)
 		}
 	}

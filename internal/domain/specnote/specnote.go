@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package specnote finds what a gateway accepts in a spec, but does not serve as the spec reads. It does no
-// I/O. The facts are those of gateways 1.2.0 to 2026.10.0, and test/conformance shows when a gateway differs.
+// I/O. The facts are those of gateways 1.2.0 to 2.0.0-alpha, and test/conformance shows when a gateway differs.
 package specnote
 
 import (
@@ -54,7 +54,7 @@ func (n Note) at(field string) Note {
 
 // checks need nothing but the spec. Those about access come first.
 var checks = []func(gateway.AnySpec) []Note{
-	refusedByRouter, openToAnybody, uncheckedSubscriptions, wideMutualTLS, misreadBases, misleadingRoutes, misreadHosts,
+	refusedByRouter, openToAnybody, uncheckedSubscriptions, OfLimits, wideMutualTLS, misreadBases, misleadingRoutes, misreadHosts,
 	evadableBudget, shadowedByJWKS, unfinishedBackend, alteredURLs, ignoredHost, idleBeforeTimeout,
 }
 

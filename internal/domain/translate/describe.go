@@ -50,6 +50,9 @@ func DescribeArtifact[S gateway.ArtifactSpec[S]](desired gateway.ArtifactWrite[S
 		if w = describeChanges(changes); host != was && IsPrivateHost(host) {
 			w.Notes = append(w.Notes, "it moves to a private host while it is undeployed, which frees its routes")
 		}
+		if FollowsNewestValidation(observed.Spec) && !FollowsNewestValidation(desired.Spec) {
+			w.Notes = append(w.Notes, "the policy "+subscriptionPolicy+" gets a version, also if the spec has none, so that an upgrade of the gateway cannot end the limits of plans")
+		}
 		routes.Before = new(observed.Routed())
 		served := observed.Spec
 		if IsSoftDeletedArtifact(observed) {

@@ -116,6 +116,17 @@ func ProviderUsers(handle string, proxies []gateway.LLMProxy) []string {
 	return firstUsers(users)
 }
 
+// ModelsOf describes the first few Models that have an LLM provider as a target, sorted by handle.
+func ModelsOf(provider string, models []gateway.Model) []string {
+	var users []string
+	for _, m := range models {
+		if slices.Contains(m.Spec.Targets, gateway.ModelTarget{Provider: provider}) {
+			users = append(users, fmt.Sprintf("%q", m.Metadata.Name))
+		}
+	}
+	return firstUsers(users)
+}
+
 // maxUsers limits how many users of an object a message names.
 const maxUsers = 5
 

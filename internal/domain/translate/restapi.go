@@ -17,10 +17,8 @@ limitations under the License.
 package translate
 
 import (
-	"cmp"
 	"net/http"
 	"slices"
-	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
@@ -37,24 +35,6 @@ func RestAPI(handle string, p v1alpha1.RestApiParameters, plans []string, owner 
 }
 
 const subscriptionPolicy = routing.PolicySubscription
-
-// UnknownSubscriptionPolicy describes a version of the policy subscription-validation in an API that is
-// not known to enforce the limits of plans, or returns "". The drafts of v2 leave those to another policy.
-func UnknownSubscriptionPolicy(s gateway.RestAPISpec) string {
-	policies := slices.Clone(s.Policies)
-	for _, o := range s.Operations {
-		policies = append(policies, o.Policies...)
-	}
-	for _, p := range policies {
-		if p.Name == subscriptionPolicy && p.Version != "v0" && p.Version != "v1" && !strings.Contains(p.Version, ExpressionStart) {
-			return cmp.Or(p.Version, NoPolicyVersion)
-		}
-	}
-	return ""
-}
-
-// NoPolicyVersion describes a policy that follows the newest version in the gateway's image.
-const NoPolicyVersion = "no version"
 
 // ChecksSubscriptions reports whether every operation of an API has the policy
 // subscription-validation, without which the gateway checks neither tokens nor limits, and whether

@@ -84,5 +84,12 @@ func Undeploy[S gateway.ArtifactSpec[S], O any](env lifecycle.Env, observed *gat
 	// value. Leaving them out opens nothing: no call reaches an undeployed artifact's backend, and deploying it
 	// sends the whole spec.
 	bare := observed.Spec.WithoutPolicies().WithAuth(func(string, *gateway.Auth) *gateway.Auth { return nil })
-	return &lifecycle.Withdrawal[O]{Ends: "the deployment", Erases: observed.Unknown, Send: send(whole), SendBare: send(bare)}
+	sendBare := func(ctx context.Context) (*O, error) {
+		written, err := send(bare)(ctx)
+		if gateway.RefusesURL(err) {
+			return send(gateway.WithoutBackends(bare))(ctx)
+		}
+		return written, err
+	}
+	return &lifecycle.Withdrawal[O]{Ends: "the deployment", Erases: observed.Unknown, Send: send(whole), SendBare: sendBare}
 }

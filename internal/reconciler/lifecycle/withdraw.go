@@ -122,6 +122,10 @@ func (e *external[M, O, D]) sendWithdrawal(ctx context.Context, mg M, o observat
 // withdrawalFailed leaves out the gateway's message. It can quote a secret, whose value may be unknown here and
 // so cannot be redacted.
 func (e *external[M, O, D]) withdrawalFailed(mg M, w *Withdrawal[O], err error, replacesDelete bool) error {
+	if w.SendBare != nil && gateway.RefusesURL(err) {
+		return fmt.Errorf("the gateway's network access control refuses an update that only ends %s; let it permit the host %q, which does not exist, and which that update has for a backend",
+			w.Ends, gateway.NoBackendHost)
+	}
 	if w.SendBare == nil || e.rejection(err) == nil {
 		return fmt.Errorf("an update that only ends %s has failed too; the provider retries, and the gateway's log has the cause", w.Ends)
 	}

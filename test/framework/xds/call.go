@@ -35,7 +35,7 @@ const tokenHeader = "Subscription-Key"
 
 var slashes = regexp.MustCompile(`//+`)
 
-// Call stands in for Envoy and the policies. It sets the answer's Status, ChainHandle and Timeouts,
+// Call stands in for Envoy and the policies. It sets the answer's Status, ChainHandle, CountedForPlan and Timeouts,
 // and the request that the upstream gets.
 func (s *Snapshots) Call(c emulator.Call) emulator.Answer {
 	header := http.Header{}
@@ -54,14 +54,14 @@ func (s *Snapshots) Call(c emulator.Call) emulator.Answer {
 		return emulator.Answer{Status: http.StatusInternalServerError}
 	}
 	a, host := emulator.Answer{ChainHandle: chain.Handle}, cmp.Or(c.Host, "localhost")
-	for _, p := range chain.Policies {
+	for i, p := range chain.Policies {
 		if !p.appliesTo(c.Provider) {
 			continue
 		}
 		if a.Status = s.run(p, chain.UUID, header); a.Status != 0 {
 			return a
 		}
-		host = cmp.Or(p.Parameters.Host, host)
+		host, a.CountedForPlan = cmp.Or(p.Parameters.Host, host), a.CountedForPlan || p.countsForPlan(chain.Policies[:i])
 	}
 	cluster, ok := s.Clusters[cmp.Or(route.Cluster, chain.Cluster)]
 	if !ok {
@@ -162,6 +162,18 @@ func (p chainedPolicy) appliesTo(provider string) bool {
 		return p.ExecutionCondition == "" || strings.HasPrefix(p.ExecutionCondition, "!")
 	}
 	return p.ExecutionCondition == "" || strings.Contains(p.ExecutionCondition, "'"+provider+"'")
+}
+
+// countsForPlan reports whether a policy counts a call against its plan. Version 2 of subscription-validation leaves
+// that to the limiters after it.
+func (p chainedPolicy) countsForPlan(earlier []chainedPolicy) bool {
+	validates := func(version string) func(chainedPolicy) bool {
+		return func(p chainedPolicy) bool {
+			return p.Name == "subscription-validation" && strings.HasPrefix(p.Version, version)
+		}
+	}
+	isLimiter := strings.HasPrefix(p.Name, "subscription-") && strings.HasSuffix(p.Name, "-ratelimit")
+	return validates("v1")(p) || isLimiter && slices.ContainsFunc(earlier, validates("v2"))
 }
 
 // run returns the status with which a policy ends a call, or 0.

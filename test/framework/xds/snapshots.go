@@ -101,8 +101,8 @@ type policyChain struct {
 }
 
 type chainedPolicy struct {
-	Name, ExecutionCondition string
-	Parameters               struct {
+	Name, Version, ExecutionCondition string
+	Parameters                        struct {
 		Key, ValuePrefix, Host string
 		SubscriptionKeyHeader  string
 		ClientID, ClientSecret string
