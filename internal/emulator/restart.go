@@ -22,14 +22,16 @@ import "slices"
 // does: every artifact is rendered with the current secrets, templates and LLM providers, and no
 // lost event matters any more. An artifact that CanRestart reports is left out.
 //
-// Some routes are wrong until the next write of any artifact. A real controller makes up for that by itself
-// if such a write was less than two minutes ago, which is not emulated.
+// Before 2.0.0-alpha, some routes are wrong until the next write of any artifact. A real controller makes up for
+// that by itself if such a write was less than two minutes ago, which is not emulated.
 func (g *Gateway) Restart() {
 	s := g.store
 	s.lock()
 	defer s.mu.Unlock()
 	s.events.waiting = nil
-	s.loadEverything()
+	if s.loadEverything(); s.version.since200() {
+		return
+	}
 	s.router.withheld = map[*servedArtifact][]route{}
 	for _, a := range s.apis {
 		s.router.startWith(a.uuid, s.firstAPIRoutes(a.doc.Spec))

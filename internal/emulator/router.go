@@ -105,6 +105,9 @@ func (s *store) apply(e event) {
 			}
 		}
 	}
+	if e.topic == topicArtifact && (e.kind == RestAPIs || e.kind == MCPProxies) && s.version.since200() {
+		s.loadSubscriptions()
+	}
 }
 
 // loadSubscriptions has the effect of reading all subscriptions, at the cost of the changed ones.

@@ -188,6 +188,9 @@ func artifacts[S ArtifactSpec[S]]() resource[Artifact[S]] {
 			if api, ok := any(a).(*GraphQLAPI); ok {
 				unpark(api)
 			}
+			if provider, ok := any(a).(*LLMProvider); ok && provider.Spec.Exposure == "route" {
+				provider.Spec.Exposure = "" // That is the default, so an update without it erases nothing.
+			}
 		},
 	}
 }

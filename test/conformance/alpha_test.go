@@ -85,6 +85,12 @@ func alphaChecks() []check {
 		})},
 		{fact: "a model endpoint has exactly the routes that the client derives", router: true, run: since200(checkEndpointRoutes)},
 		{fact: "an LLM provider with the exposure none has no route, and a Model keeps it deployed", router: true, run: since200(checkProviderForModels)},
+		{fact: "the client takes the exposure route for the default", run: since200(func(t *testing.T, g *gatewayUnderTest) {
+			provider, err := g.typed(t, g.admin).LLMProviders().Get(t.Context(), g.providers().create(t, with("exposure", "route")))
+			if err != nil || provider.Spec.Exposure != "" || len(provider.Unknown) > 0 {
+				t.Errorf("got %+v and %v", provider, err)
+			}
+		})},
 		{fact: "a Model shows the secrets of its policies, and hides those of its targets", run: since200(func(t *testing.T, g *gatewayUnderTest) {
 			secret := g.createNamed(t, secretsPath, "Secret", obj{"value": token()})
 			uses := `{{ secret "` + secret + `" }}`

@@ -68,6 +68,8 @@ func clientCalls() (all []clientCall) {
 			kinds := gateway.RoutedKinds()
 			if m.Type.NumIn() < 3 || m.Type.In(2) != reflect.TypeFor[gateway.Kind]() && m.Type.In(2) != reflect.TypeFor[gateway.APIKeyParent]() {
 				kinds = kinds[:1]
+			} else if m.Name == "ListArtifacts" {
+				kinds = gateway.KindsWithRoutes()
 			}
 			for _, kind := range kinds {
 				all = append(all, clientCall{i, m.Name, kind})

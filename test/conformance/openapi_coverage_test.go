@@ -147,7 +147,7 @@ paths:
         "201": {content: {application/json: {schema: {$ref: "#/components/schemas/Mcp"}}}}
         "400": {content: {application/json: {schema: {$ref: "#/components/schemas/Error"}}}}
     patch: {responses: {"204": {}}}
-  /models:
+  /novelties:
     get:
       responses:
         "200": {content: {application/json: {schema: {$ref: "#/components/schemas/Error"}}}}
@@ -171,7 +171,7 @@ components:
         params: {properties: {anything: {type: boolean}}}
         fallback: {$ref: "#/components/schemas/Policy"}`))
 	wantEqual(t, "gaps", []string{
-		"GET /models", "PATCH /mcp-proxies",
+		"GET /novelties", "PATCH /mcp-proxies",
 		"answer Error.hint", "answer List.next", "answer Mcp.spec.retry", "answer Mcp.status.health", "answer Policy.fallback",
 		"parameter colour",
 		"request Mcp.spec.password", "request Mcp.spec.retry", "request Policy.fallback",

@@ -29,7 +29,7 @@ var leftOut = []struct {
 		"POST /rest-apis/{id}/api-keys/{apiKeyName}/regenerate",
 	}},
 	{"One unfiltered list serves all resources of a kind.", []string{
-		"parameter context", "parameter displayName", "parameter status", "parameter version", "parameter vhost",
+		"parameter context", "parameter displayName", "parameter modelName", "parameter status", "parameter version", "parameter vhost",
 	}},
 	{"The provider sends expiresAt, so that a repeated write does not extend a key's life.", []string{"request APIKeyCreationRequest.expiresIn"}},
 	{"It is for a control plane that sends keys as hashes.", []string{"request APIKeyCreationRequest.maskedApiKey"}},
@@ -43,7 +43,7 @@ var leftOut = []struct {
 	}},
 	{"The answer repeats the token that was sent, and the client keeps none.", []string{"answer SubscriptionResponse.subscriptionToken"}},
 	{"It repeats the request or the HTTP status.", []string{
-		"answer body.message", "answer APIKey.apiId", "answer APIKeyCreationResponse.message", "answer APIKeyCreationResponse.status",
+		"answer body.message", "answer body.status", "answer APIKey.apiId", "answer APIKeyCreationResponse.message", "answer APIKeyCreationResponse.status",
 		"answer APIKeyListResponse.status", "answer APIKeyRevocationResponse.message", "answer CertificateListResponse.status",
 		"answer CertificateResponse.message", "answer CertificateResponse.status",
 		"answer SecretConfigurationResponseCreateUpdate.apiVersion", "answer SecretConfigurationResponseCreateUpdate.kind",
@@ -60,6 +60,26 @@ var leftOut = []struct {
 		"answer CertificateResponse.chainLength", "answer CertificateResponse.isLeaf", "answer CertificateResponse.keyAlgorithm",
 	}},
 	{"It is only a number. The refusal of a deletion names the APIs.", []string{"answer CertificateResponse.referencedByApis"}},
+	{"Models, model endpoints and budgets still change upstream, so they have no kind, and the client only lists them.", []string{
+		"POST /budgets", "GET /budgets/{id}", "PUT /budgets/{id}", "DELETE /budgets/{id}", "GET /budgets/{id}/usage",
+		"POST /models", "GET /models/{id}", "PUT /models/{id}", "DELETE /models/{id}",
+		"GET /models/{id}/api-keys", "POST /models/{id}/api-keys", "PUT /models/{id}/api-keys/{apiKeyName}",
+		"DELETE /models/{id}/api-keys/{apiKeyName}", "POST /models/{id}/api-keys/{apiKeyName}/regenerate",
+		"POST /model-endpoints", "GET /model-endpoints/{id}", "PUT /model-endpoints/{id}", "DELETE /model-endpoints/{id}",
+		"GET /model-endpoints/{id}/api-keys", "POST /model-endpoints/{id}/api-keys", "PUT /model-endpoints/{id}/api-keys/{apiKeyName}",
+		"DELETE /model-endpoints/{id}/api-keys/{apiKeyName}", "POST /model-endpoints/{id}/api-keys/{apiKeyName}/regenerate",
+	}},
+	{"Of those lists, the client needs only the handles, an endpoint's routes and a Model's LLM providers. It searches whole specs for secrets.", []string{
+		"answer Budget.apiVersion", "answer Budget.kind", "answer Budget.spec", "answer Budget.status", "answer BudgetMetadata.labels",
+		"answer ModelConfigurationRequest.apiVersion", "answer ModelConfigurationRequest.kind", "answer ModelConfiguration.status",
+		"answer ModelConfigData.deploymentState", "answer ModelConfigData.displayName", "answer ModelConfigData.endpoints", "answer ModelConfigData.faultPolicies",
+		"answer ModelConfigData.modelName", "answer ModelConfigData.policies", "answer ModelConfigData.routing", "answer ModelConfigData.version",
+		"answer ModelTarget.alias", "answer ModelTarget.auth", "answer ModelTarget.name",
+		"answer ModelEndpointConfigurationRequest.apiVersion", "answer ModelEndpointConfigurationRequest.kind",
+		"answer ModelEndpointConfigData.faultPolicies", "answer ModelEndpointConfigData.transformers",
+	}},
+	{"Only Models use it. It is reported as an unknown field.", []string{"request LLMUpstreamVersion.apiVersion", "answer LLMUpstreamVersion.apiVersion"}},
+	{"They need no login, so only a list shows that the provider can work.", []string{"GET /health", "GET /ready"}},
 }
 
 func isLeftOut(name string) bool {

@@ -97,6 +97,12 @@ func tokenChecks() []check {
 			g.sendWithID(t, id, http.MethodPut, path, obj{"status": "ACTIVE"})
 			g.wantCall(t, "at first", http.StatusOK, c)
 			g.sendWithID(t, id, http.MethodPut, path, obj{"status": "REVOKED"})
+			if g.since200 {
+				// Reading the snapshots of a real gateway takes such a write.
+				r.create(t)
+				g.wantCall(t, "after the write of any API", http.StatusForbidden, c)
+				return
+			}
 			g.wantCall(t, "after the lost revocation", http.StatusOK, c)
 			subscribed(t, r)
 			g.wantCall(t, "after another API's subscription", http.StatusForbidden, c)

@@ -95,7 +95,8 @@ func restartCases(t *testing.T, g *gatewayUnderTest) (cases []restartCase) {
 	return cases
 }
 
-// checkRoutesAfterRestart wants a note on exactly the artifacts whose calls a restart changes.
+// checkRoutesAfterRestart wants a note on exactly the artifacts whose calls a restart changes. From 2.0.0-alpha on,
+// it changes none, and the plugin leaves those notes out.
 func checkRoutesAfterRestart(t *testing.T, g *gatewayUnderTest) {
 	cases, client := restartCases(t, g), g.typed(t, g.admin)
 	calls := make([]emulator.Call, len(cases))
@@ -127,8 +128,8 @@ func checkRoutesAfterRestart(t *testing.T, g *gatewayUnderTest) {
 	g.restart(t)
 	router := g.routerAsItIs(t)
 	for i, c := range cases {
-		if after := outcome(router(calls[i])); (after != before[i]) != c.lost {
-			t.Errorf("%s with %s: want the restart to break it: %t, got %q before and %q after", c.kind, c.field, c.lost, before[i], after)
+		if after := outcome(router(calls[i])); (after != before[i]) != (c.lost && !g.since200) {
+			t.Errorf("%s with %s: want the restart to break it: %t, got %q before and %q after", c.kind, c.field, c.lost && !g.since200, before[i], after)
 		}
 	}
 

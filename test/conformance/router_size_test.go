@@ -157,5 +157,6 @@ func (g *gatewayUnderTest) sizes(t *testing.T) (measured, estimated map[string]i
 		succeeded(t, err)
 		s = s.Plus(capacity.Sum(keys, capacity.OfAPIKey))
 	}
+	s = s.At(g.since200)
 	return measured, map[string]int{"RouteConfig": s.RoutesUnder(capacity.LimitOf(g.since20260924)), "PolicyChainConfig": s.Policies, "SubscriptionState": s.Subscriptions, "APIKeyState": s.Keys}
 }

@@ -49,8 +49,9 @@ func (p *preview) noteSpecs(ctx context.Context, pruned []*item) {
 	for v, items := range views {
 		at := items[0].connection
 		_, noAgents := at.ListArtifacts(ctx, gateway.KindAgent) // The snapshot has this list.
+		_, noModels := at.ListArtifacts(ctx, gateway.KindModelEndpoint)
 		g := specnote.Gateway{
-			Specs: p.specsAfter(ctx, v.site, at.Client), InvocationURL: v.invocationURL,
+			Specs: p.specsAfter(ctx, v.site, at.Client), InvocationURL: v.invocationURL, HasModels: noModels == nil,
 			OtherVersion: noAgents == nil || at.ServesMixedSchemes() || at.Generation() == connection.GenerationInPlace,
 		}
 		p.noteHandovers(v.site, items, g)

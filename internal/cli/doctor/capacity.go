@@ -30,7 +30,7 @@ func checkCapacity(out findings, f *facts) {
 	size := capacity.Sum(f.Artifacts, capacity.OfArtifact).
 		Plus(capacity.Sum(f.Subscriptions, func(s *inventory.Subscription) capacity.Size { return capacity.OfSubscription(&s.Subscription) })).
 		Plus(capacity.Sum(f.Keys, func(k *inventory.Key) capacity.Size { return capacity.OfAPIKey(&k.APIKey) }))
-	for _, w := range size.Warnings(capacity.LimitOf(f.HasAgents())) {
+	for _, w := range size.At(f.HasModels()).Warnings(capacity.LimitOf(f.HasAgents())) {
 		severity := Warning
 		if w.Full {
 			severity = Error

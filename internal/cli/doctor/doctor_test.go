@@ -353,5 +353,5 @@ func TestVersionOfSubscriptionPolicy(t *testing.T) {
 	f.addAPI("later", "/later", fields{"policies": []any{fields{"name": "subscription-validation", "version": "v2"}}})
 	f.addAPI("newest", "/newest", fields{"policies": []any{fields{"name": "subscription-validation"}}})
 	_, lines := f.check(1)
-	f.want(lines, "policies warning later newest")
+	f.want(lines, "policies warning newest", "policies warning later")
 }

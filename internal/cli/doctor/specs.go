@@ -32,6 +32,7 @@ func checkSpecs(out findings, f *facts) {
 	out.needs(f, "the specs of some or all APIs", gateway.RoutedKinds()...)
 	g := specnote.Gateway{
 		Specs:        map[routing.ID]gateway.AnySpec{},
+		HasModels:    f.HasModels(),
 		OtherVersion: f.HasAgents() || f.generation == gateway.GenerationInPlace || out.report.Gateway.Version == version110,
 	}
 	if f.config != nil && f.config.Settings.Gateway != nil {

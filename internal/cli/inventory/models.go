@@ -35,7 +35,7 @@ func (r *reader) models() []request {
 		list(gateway.KindModel, &r.Models, r.client.ListModels),
 		list(gateway.KindBudget, &r.Budgets, r.client.ListBudgets),
 	}, func(q request) bool { return !r.options.reads(q.kind) })
-	if len(lists) == 0 || slices.Contains(r.Lacks, gateway.KindGraphQLAPI) {
+	if len(lists) == 0 {
 		return nil
 	}
 	return []request{{gateway.KindModelEndpoint, func(ctx context.Context) error {

@@ -27,3 +27,9 @@ import (
 func (g *Gateway) HasAgents() bool {
 	return g.Failed[gateway.KindAgent] == nil && !slices.Contains(g.Lacks, gateway.KindAgent)
 }
+
+// HasModels reports whether the gateway has shown that it has model endpoints, and so is 2.0.0-alpha or later. The
+// read must have included that kind.
+func (g *Gateway) HasModels() bool {
+	return g.Failed[gateway.KindModelEndpoint] == nil && !slices.Contains(g.Lacks, gateway.KindModelEndpoint)
+}

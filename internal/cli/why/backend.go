@@ -63,6 +63,9 @@ func (f *facts) backendOf(r route, c call) string {
 
 // restartNotes returns the notes on an artifact, and on the LLM providers to which it passes calls.
 func (f *facts) restartNotes(a *artifact) []string {
+	if f.hasModels {
+		return nil // The start of such a gateway breaks no route.
+	}
 	notes := specnote.Texts(specnote.OfRestart(a.spec, f.mayBe120))
 	proxy, _ := a.spec.(gateway.LLMProxySpec)
 	for _, next := range f.artifacts {

@@ -130,7 +130,7 @@ func (c *Command) gather(ctx context.Context, env *command.Env, asked call) (*fa
 		env.Log.Warnf("The report names no resource to edit: %s", err)
 	}
 	f.artifacts, f.failed, f.isAt, f.is110, f.now = artifactsOf(all, f.cluster), all.Failed, gw.IsAt, gw.ServesMixedSchemes(), time.Now()
-	f.mayBe120 = !f.is110 && !all.HasAgents()
+	f.mayBe120, f.hasModels = !f.is110 && !all.HasAgents(), all.HasModels()
 	if best, _ := takers(asked, routesOf(f.artifacts)); len(best) > 0 && f.caller != nil {
 		a := best[0].of
 		if a.Kind.TakesSubscriptions() {

@@ -46,7 +46,7 @@ type facts struct {
 	failed    map[gateway.Kind]error
 	now       time.Time
 	// mayBe120 is false if the gateway has shown that it is another version.
-	is110, mayBe120 bool
+	is110, mayBe120, hasModels bool
 
 	// cluster is nil if it cannot be read. isAt reports whether the endpoint in a status is this gateway's.
 	cluster *inventory.Cluster

@@ -21,6 +21,8 @@ import (
 	"testing"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -98,4 +100,22 @@ func TestValueThatAUserCannotSend(t *testing.T) {
 	setValue(t, s, mg, "a%b'c\nd")
 	s.SettleReady(mg)
 	wantValue(t, s, "a%b'c\nd")
+}
+
+// contract: U13
+func TestSecretOfAModelIsInUse(t *testing.T) {
+	mg := fixture.Resource()
+	s := fixture.StartWith(t, scenario.Options{Unrecorded: true, Gateway: emulator.Options{Version: emulator.Version200Alpha}}, mg)
+	s.SettleReady(mg)
+	s.Gateway.AddProviderForModels("vendor")
+	s.Gateway.AddModel("chat", "vendor", fields{"policies": []fields{{"name": "guardrail", "params": fields{"key": translate.SecretExpression(handle)}}}})
+	s.Delete(mg)
+	got, _ := s.Reconcile(mg)
+	if err := s.Gateway.CanRestart(); err != nil {
+		t.Fatal(err)
+	}
+	s.WantCondition(got, xpv2.TypeSynced, corev1.ConditionFalse, `Model "chat"`)
+	s.Gateway.Do(http.MethodDelete, "/models/chat", nil)
+	s.ReconcileUntilGone(mg)
+	s.WantObjects()
 }

@@ -38,8 +38,8 @@ func (r *reconciler) capacityWarnings(ctx context.Context, ref connection.Ref) (
 		return nil, settled
 	}
 	if gw, err := r.gateways.ForConfig(ctx, ref); err == nil {
-		if limit, err := gw.SizeLimit(ctx); err == nil {
-			return size.Warnings(limit), settled
+		if limit, hasModels, err := gw.SizeLimit(ctx); err == nil {
+			return size.At(hasModels).Warnings(limit), settled
 		}
 	}
 	return nil, false

@@ -79,6 +79,9 @@ func OfMCP(a *gateway.MCP) Size {
 
 // OfLLMProvider returns the size of an LLM provider.
 func OfLLMProvider(a *gateway.LLMProvider) Size {
+	if gateway.ServesOnlyModels(a.Spec) {
+		return Size{}
+	}
 	s, paths, denial := a.Spec, llmPaths{}, 0
 	if s.AccessControl.Mode != gateway.DenyAll {
 		paths.add(everyCall(), 0)
@@ -90,6 +93,7 @@ func OfLLMProvider(a *gateway.LLMProvider) Size {
 	return artifact{
 		handle: a.Metadata.Name, summary: s.Summary(), upstream: s.Upstream.Upstream, extra: llmRouteBytes + len(a.Metadata.Name),
 		hosts: []string{s.Vhost}, operations: paths.with(s.LLMPolicies), policies: policiesBytes(s.GlobalPolicies, s.GlobalFaultPolicies) + authBytes(s.Upstream.Auth),
+		llmPolicies: len(s.GlobalPolicies),
 	}.size()
 }
 
@@ -111,7 +115,7 @@ func OfLLMProxy(a *gateway.LLMProxy) Size {
 	}
 	return artifact{
 		handle: a.Metadata.Name, summary: s.Summary(), upstream: gateway.Upstream{URL: "http://127.0.0.1:8080"}, extra: extra,
-		hosts: []string{s.Vhost}, operations: paths.with(s.LLMPolicies), policies: policies,
+		hosts: []string{s.Vhost}, operations: paths.with(s.LLMPolicies), policies: policies, llmPolicies: len(s.GlobalPolicies),
 	}.size()
 }
 
@@ -125,6 +129,8 @@ type artifact struct {
 	// policies is the size of the policies that all chains repeat, and extra that of further fields
 	// that all routes repeat.
 	policies, extra int
+	// llmPolicies is the number of an LLM provider's or proxy's global policies.
+	llmPolicies int
 }
 
 type operation struct {
@@ -149,6 +155,7 @@ func (a artifact) size() Size {
 			s.Routes += route + name + len(o.path) + len(host)
 			s.ChainNames += chainNameBytes + name
 			s.Policies += chainBytes + name + names + a.policies + o.policies
+			s.TemplateParams += a.llmPolicies * templateBytes
 		}
 	}
 	return s

@@ -58,6 +58,18 @@ type Size struct {
 	Routes, Policies, Subscriptions, Keys int
 	// ChainNames is what the routes take in addition since gateway 2026.09.24, where each names its chain.
 	ChainNames int
+	// TemplateParams and PlanDetails are what the policies and the subscriptions take in addition since gateway
+	// 2.0.0-alpha. See At.
+	TemplateParams, PlanDetails int
+}
+
+// At returns the size at a gateway. The release that made policies and subscriptions larger also added Models.
+func (s Size) At(hasModels bool) Size {
+	if hasModels {
+		s.Policies, s.Subscriptions = s.Policies+s.TemplateParams, s.Subscriptions+s.PlanDetails
+	}
+	s.TemplateParams, s.PlanDetails = 0, 0
+	return s
 }
 
 // RoutesUnder returns the size of the routes at a gateway with a limit.
@@ -70,7 +82,10 @@ func (s Size) RoutesUnder(limit Limit) int {
 
 // Plus returns the sum of two sizes.
 func (s Size) Plus(o Size) Size {
-	return Size{s.Routes + o.Routes, s.Policies + o.Policies, s.Subscriptions + o.Subscriptions, s.Keys + o.Keys, s.ChainNames + o.ChainNames}
+	return Size{
+		s.Routes + o.Routes, s.Policies + o.Policies, s.Subscriptions + o.Subscriptions, s.Keys + o.Keys,
+		s.ChainNames + o.ChainNames, s.TemplateParams + o.TemplateParams, s.PlanDetails + o.PlanDetails,
+	}
 }
 
 // Sum returns the size of all objects of a list.
@@ -127,6 +142,9 @@ const (
 	planBytes         = 111
 	keyBytes          = 380
 	expiryBytes       = 20
+	// Gateway 2.0.0-alpha adds the subscription's ID, and the plan's ID and conditions, taken to be one window.
+	subscriptionIDBytes = 58
+	conditionsBytes     = 241
 )
 
 // OfSubscription returns the size of a subscription.
@@ -137,9 +155,9 @@ func OfSubscription(s *gateway.Subscription) Size {
 	n := subscriptionBytes + optional("applicationId", s.ApplicationID) +
 		optional("billingCustomerId", s.BillingCustomerID) + optional("billingSubscriptionId", s.BillingSubscriptionID)
 	if s.SubscriptionPlanID != "" {
-		n += planBytes
+		return Size{Subscriptions: n + planBytes, PlanDetails: subscriptionIDBytes + conditionsBytes}
 	}
-	return Size{Subscriptions: n}
+	return Size{Subscriptions: n, PlanDetails: subscriptionIDBytes}
 }
 
 // OfAPIKey returns the size of an API key.

@@ -34,7 +34,7 @@ func TestWarnings(t *testing.T) {
 			// want has, for each warning, whether it is Full.
 			want []bool
 		}{
-			"SnapshotsDoNotAddUp": {Size{n * 79 / 100, n * 79 / 100, n * 79 / 100, n * 79 / 100, 0}, nil},
+			"SnapshotsDoNotAddUp": {Size{n * 79 / 100, n * 79 / 100, n * 79 / 100, n * 79 / 100, 0, 0, 0}, nil},
 			"Routes":              {Size{Routes: n * 80 / 100}, []bool{false}},
 			"AtTheLimit":          {Size{Policies: n}, []bool{false}},
 			"AboveTheLimit":       {Size{Routes: n + 1, Policies: n + 1}, []bool{true}},

@@ -34,6 +34,8 @@ type Gateway struct {
 	InvocationURL string
 	// OtherVersion is true if the gateway is known not to be 1.2.0.
 	OtherVersion bool
+	// HasModels is true if the gateway is known to be 2.0.0-alpha or later, whose start breaks no route.
+	HasModels bool
 }
 
 // ByArtifact has the notes on each artifact.

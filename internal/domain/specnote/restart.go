@@ -31,6 +31,9 @@ import (
 const AfterRestart = "after a restart, change spec.forProvider.annotations of any one API, so that the gateway rebuilds all routes"
 
 func brokenByRestart(g Gateway, out ByArtifact) {
+	if g.HasModels {
+		return
+	}
 	mayBe120 := !g.OtherVersion
 	for id := range g.Specs {
 		mayBe120 = mayBe120 && !id.Kind.IsOptional() // Gateway 1.2.0 lacks those kinds.

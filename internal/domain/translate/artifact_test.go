@@ -106,7 +106,8 @@ func TestArtifactsLoseNothing(t *testing.T) {
 	t.Run("LlmProvider", func(t *testing.T) {
 		p := filled[v1alpha1.LlmProviderParameters]()
 		w, err := LLMProvider("handle", p, string(p.Template), "c/ns/n")
-		sameFields(t, p, w, err)
+		// No manifest can set exposure, which stays an unknown field.
+		sameFields(t, p, w, err, "exposure")
 	})
 	t.Run("LlmProxy", func(t *testing.T) {
 		p := filled[v1alpha1.LlmProxyParameters]()

@@ -89,6 +89,7 @@ func (f *Fixture[T]) RunUndeploy(t *testing.T, paths ArtifactFields) {
 	run("FailedDeletion", true, state.failedDeletion)
 	run("LostPolicy", true, state.lostPolicy)
 	run("LostGatewaySecret", true, state.lostGatewaySecret)
+	run("RefusedBackend", f.Collection != emulator.LLMProxies, state.refusedBackend)
 	run("RemovedAuth", paths.Auth != "", state.removedAuth)
 	run("LostRequest", true, func(s state) { s.failsOnce(emulator.Cut().Before()) })
 	run("LostAnswer", true, func(s state) { s.failsOnce(emulator.Cut().After()) })
@@ -194,6 +195,24 @@ func (s undeployScenario[T]) lostGatewaySecret() {
 	s.wantUndeployed()
 	s.wantQuiet()
 	s.redeploy()
+}
+
+// refusedBackend stands for a network access control that permits a list of hosts.
+func (s undeployScenario[T]) refusedBackend() {
+	s.Gateway.PermitHosts("other.example.org")
+	s.undeploy()
+	s.wantPending(true)
+	s.WantCondition(s.Get(s.mg), xpv2.TypeSynced, corev1.ConditionFalse, `let it permit the host "undeployed.invalid."`)
+
+	s.Gateway.PermitHosts("undeployed.invalid.")
+	s.Restart()
+	s.ReconcileTimes(1, s.mg)
+	s.wantCall(http.StatusNotFound)
+	s.wantPending(false)
+
+	s.Gateway.PermitHosts()
+	s.set("deploymentState", `"deployed"`)
+	s.wantServed()
 }
 
 // removedAuth leaves an MCP proxy with a placeholder, whose value the gateway hides and does not keep.
