@@ -63,11 +63,10 @@ func (p *Pool) EstimateSize(ref Ref) (size capacity.Size, settled bool) {
 
 // A knownLimit is the result of the last question for a gateway's size limit.
 type knownLimit struct {
-	mu        sync.Mutex
-	until     time.Time
-	limit     capacity.Limit
-	hasModels bool
-	err       error
+	mu    sync.Mutex
+	until time.Time
+	limit capacity.Limit
+	err   error
 }
 
 // limitKey marks the context of that question. Its failure is no fault of the provider config, whose
@@ -76,26 +75,29 @@ type limitKey struct{}
 
 func asksForLimit(ctx context.Context) bool { return ctx.Value(limitKey{}) != nil }
 
-// SizeLimit returns the limit of the gateway's snapshots, and whether it has Models. It asks once in each poll,
-// because a gateway can be upgraded and rolled back under one address.
-func (g *Gateway) SizeLimit(ctx context.Context) (_ capacity.Limit, hasModels bool, _ error) {
+// SizeLimit returns the limit of the gateway's snapshots. It asks once in each poll, because a gateway can be
+// upgraded and rolled back under one address.
+func (g *Gateway) SizeLimit(ctx context.Context) (capacity.Limit, error) {
 	known, o := &g.gate.sizeLimit, &g.gate.pool.o
 	known.mu.Lock()
 	defer known.mu.Unlock()
 	if now := o.Now(); !now.Before(known.until) {
-		asking := context.WithValue(ctx, limitKey{}, true)
-		_, err := g.ListArtifacts(asking, gateway.KindAgent)
-		known.until, known.limit, known.hasModels = now.Add(o.DriftInterval), capacity.LimitOf(err == nil), false
-		if err == nil {
-			_, err = g.ListModels(asking)
-			known.hasModels = err == nil
-		}
-		known.err = err
+		_, err := g.ListArtifacts(context.WithValue(ctx, limitKey{}, true), gateway.KindAgent)
+		known.until, known.limit, known.err = now.Add(o.DriftInterval), capacity.LimitOf(err == nil), err
 		if gateway.IsHidden(err) {
 			known.err = nil
 		}
 	}
-	return known.limit, known.hasModels, known.err
+	return known.limit, known.err
+}
+
+// HasModels asks whether the gateway has the kind Model, and so the larger snapshots of 2.0.0-alpha.
+func (g *Gateway) HasModels(ctx context.Context) (bool, error) {
+	_, err := g.ListModels(context.WithValue(ctx, limitKey{}, true))
+	if gateway.IsHidden(err) {
+		return false, nil
+	}
+	return err == nil, err
 }
 
 // A listSize is the size of the objects in the last list, or nil before the first.

@@ -54,7 +54,9 @@ func (g *gatewayUnderTest) settledSnapshots(t *testing.T) *xds.Snapshots {
 	if s := g.snapshots.Load(); s != nil {
 		return s
 	}
-	s := g.awaitPassage(t, emulator.Call{Path: "/" + g.api(t)})
+	g.awaitPassage(t, emulator.Call{Path: "/" + g.api(t)})
+	// The read that first has the API's route may have got the clusters from before an earlier write.
+	s := g.readSnapshots(t)
 	g.snapshots.Store(s)
 	return s
 }

@@ -37,12 +37,20 @@ func (r *reconciler) capacityWarnings(ctx context.Context, ref connection.Ref) (
 	if len(size.Warnings(capacity.SmallLimit)) == 0 {
 		return nil, settled
 	}
-	if gw, err := r.gateways.ForConfig(ctx, ref); err == nil {
-		if limit, hasModels, err := gw.SizeLimit(ctx); err == nil {
-			return size.At(hasModels).Warnings(limit), settled
-		}
+	gw, err := r.gateways.ForConfig(ctx, ref)
+	if err != nil {
+		return nil, false
 	}
-	return nil, false
+	limit, err := gw.SizeLimit(ctx)
+	hasModels := false
+	// The question costs a request, so it waits until the answer can change a warning.
+	if err == nil && limit == capacity.LargeLimit && !slices.Equal(size.At(true).Warnings(limit), size.Warnings(limit)) {
+		hasModels, err = gw.HasModels(ctx)
+	}
+	if err != nil {
+		return nil, false
+	}
+	return size.At(hasModels).Warnings(limit), settled
 }
 
 // withCapacity appends the condition HasCapacity to cs, whose first element must be Ready. It sets Ready to

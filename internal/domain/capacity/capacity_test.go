@@ -18,6 +18,7 @@ package capacity
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -79,5 +80,13 @@ func TestMeasuredSizes(t *testing.T) {
 		if max(tc.got-tc.want, tc.want-tc.got) > tc.want/50 {
 			t.Errorf("%s: got %d bytes, want %d within 2 %%", name, tc.got, tc.want)
 		}
+	}
+}
+
+func TestSubscriptionsAreLargerBesideModels(t *testing.T) {
+	listed := slices.Repeat([]gateway.Subscription{{Status: gateway.SubscriptionActive, SubscriptionPlanID: "gold"}}, 30000)
+	size := Sum(listed, OfSubscription)
+	if before, after := size.At(false).Warnings(LargeLimit), size.At(true).Warnings(LargeLimit); len(before) != 0 || len(after) != 1 || !after[0].Full {
+		t.Errorf("got %v without Models and %v with them", before, after)
 	}
 }

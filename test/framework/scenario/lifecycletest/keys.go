@@ -67,6 +67,12 @@ func (f *Fixture[T]) runHandMadeKey(t *testing.T, paths ArtifactFields) {
 		s.wantSoftDeleted()
 		s.wantBackWith(s.manifest)
 	})
+	run("RefusedBackend", func(s keyScenario[T]) {
+		s.Gateway.PermitHosts("undeployed.invalid.")
+		s.wantSoftDeleted()
+		s.Gateway.PermitHosts()
+		s.wantBackWith(s.manifest)
+	})
 	run("ReturnsWithTheHandle", func(s keyScenario[T]) {
 		s.wantSoftDeleted()
 		f.called("successor")(s.manifest)
