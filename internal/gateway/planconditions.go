@@ -118,17 +118,12 @@ func (c *Client) SupportsPlanConditions(ctx context.Context) (bool, error) {
 	if err != nil || len(plans) > 0 {
 		return err == nil && plans[0].Conditions != nil, err
 	}
-	// The same release has put /health under the base path. Its refusal says nothing about the credentials or the
-	// gateway's health, so the request passes no gate.
-	bounded, cancel := context.WithTimeout(ctx, c.o.Timeout)
-	defer cancel()
-	a, e := c.send(ctx, bounded, c.Location(), request{call: Call{Kind: KindSubscriptionPlan, Verb: VerbProbe}, collection: "health"})
-	switch {
+	switch isHealthy, e := c.askHealth(ctx, KindSubscriptionPlan, c.o.Timeout); {
 	case e == nil:
-		defer a.release()
-		return checkObject(a.body) == nil, nil
+		return isHealthy, nil
 	case e.HTTPStatus == http.StatusNotFound:
 		return false, nil
+	default:
+		return false, e
 	}
-	return false, e
 }

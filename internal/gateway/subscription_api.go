@@ -92,20 +92,14 @@ type mcpSupport struct {
 	lacks bool
 }
 
-// lacksMCPSubscriptions reports whether the gateway is known to be older than 2.0.0-alpha, which has added the path
-// /ready. Any other answer than an unknown route counts as no, which only costs the checks of withAPIID. The request
-// passes no gate: the path needs no login, so its answer says nothing about the provider config.
+// lacksMCPSubscriptions reports whether the gateway is known to be older than 2.0.0-alpha. Any other answer than an
+// unknown route counts as no, which only costs the checks of withAPIID.
 func (c *Client) lacksMCPSubscriptions(ctx context.Context) bool {
 	s := &c.mcpSupport
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if now := c.o.Now(); !now.Before(s.until) {
-		bounded, cancel := context.WithTimeout(ctx, supportPatience)
-		defer cancel()
-		answer, e := c.send(ctx, bounded, c.Location(), request{call: Call{Verb: VerbProbe}, collection: "ready"})
-		if e == nil {
-			answer.release()
-		}
+		_, e := c.askHealth(ctx, KindSubscription, supportPatience)
 		s.until, s.lacks = now.Add(supportTrust), isUnknownRoute(e)
 	}
 	return s.lacks

@@ -22,6 +22,7 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"time"
 )
 
 // A gateway does not report its version, but each has its management API under another path:
@@ -155,6 +156,19 @@ func (c *Client) probeAt(parent, ctx context.Context, at Endpoint) (bool, *Error
 	defer a.release()
 	_, _, err := findList(a.body, r.list)
 	return err == nil && !a.deprecated, nil
+}
+
+// askHealth reads /health, which gateway 2.0.0-alpha has put under the base path, and reports whether the answer is the
+// gateway's. The path needs no login, so its answer says nothing about the provider config, and the request passes no gate.
+func (c *Client) askHealth(ctx context.Context, forKind Kind, patience time.Duration) (bool, *Error) {
+	bounded, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	a, e := c.send(ctx, bounded, c.Location(), request{call: Call{Kind: forKind, Verb: VerbProbe}, collection: "health"})
+	if e != nil {
+		return false, e
+	}
+	defer a.release()
+	return checkObject(a.body) == nil, nil
 }
 
 // probeQuery matches no API.

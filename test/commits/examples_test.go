@@ -57,6 +57,7 @@ func prerequisites(t *testing.T) map[string]commit {
 		"ai-gateway/3-team.yaml":         {history: needs("ai-gateway/1-provider.yaml", "ai-gateway/2-proxy.yaml")},
 		"apikey/own.yaml":                {history: needs("apikey/generated.yaml")},
 		"certificate/cert-manager.yaml":  {history: certificates},
+		"mcp/with-plan.yaml":             {preview: true},
 		"mutual-tls/backend.yaml":        {history: certificates},
 		"mutual-tls/callers.yaml":        {history: certificates},
 		"quickstart/3-api.yaml":          {history: needs(plans)},

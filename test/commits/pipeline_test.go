@@ -119,7 +119,7 @@ func (p *pipeline) expect(err error) {
 }
 
 func (p *pipeline) play(c commit) outcome {
-	p.legacy = c.legacy
+	p.legacy, p.preview = c.legacy, c.preview
 	for _, m := range c.history {
 		p.deploy(commit{content: m, company: c.company, offline: strings.Contains(m.yaml(p.t), "deploymentState: undeployed")})
 	}

@@ -23,6 +23,7 @@ import (
 	"net/http/httptest"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -45,6 +46,7 @@ type site struct {
 	t         *testing.T
 	namespace string
 	legacy    bool
+	preview   bool
 	// gateways are listed by the names that their provider configs have in the cluster.
 	gateways map[string]*emulator.Server
 	// ids are pairs of an ID in the manifests, and the ID that the gateway has chosen instead.
@@ -139,6 +141,8 @@ func (s *site) optionsFor(config *unstructured.Unstructured) emulator.Options {
 	o, admin := emulator.Options{Version: emulator.Version2026100, GatewayID: config.GetName(), RouterPoll: 3 * time.Second}, []emulator.Role{emulator.RoleAdmin}
 	if s.legacy || field(config, "spec.gateway.generation") == string(emulator.Legacy) {
 		o.Version = emulator.Version120
+	} else if s.preview {
+		o.Version = emulator.Version200Alpha
 	}
 	if field(config, "spec.credentials.source") != "None" {
 		o.Users, o.BearerTokens = []emulator.User{{Name: "admin", Password: password, Roles: admin}}, map[string][]emulator.Role{password: admin}
@@ -196,7 +200,7 @@ func (c credential) call() string {
 			return handle
 		}
 	}
-	for _, api := range c.gateway.APIs() {
+	for _, api := range slices.Concat(c.gateway.Artifacts(emulator.RestAPIs), c.gateway.Artifacts(emulator.MCPProxies)) {
 		if c.gateway.LetThrough(api.Handle, c.value) {
 			return api.Handle
 		}

@@ -35,6 +35,8 @@ type commit struct {
 
 	// legacy selects a gateway that cannot change a subscription in place.
 	legacy bool
+	// preview selects gateway 2.0.0-alpha.
+	preview bool
 	// atGateway makes what the gateway has from other clients.
 	atGateway func(s *site)
 	// lastCommits are deployed after atGateway, and before the commit. Unlike the history, they may fail.

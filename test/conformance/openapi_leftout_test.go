@@ -79,7 +79,7 @@ var leftOut = []struct {
 		"answer ModelEndpointConfigData.faultPolicies", "answer ModelEndpointConfigData.transformers",
 	}},
 	{"Only Models use it. It is reported as an unknown field.", []string{"request LLMUpstreamVersion.apiVersion", "answer LLMUpstreamVersion.apiVersion"}},
-	{"They need no login, so only a list shows that the provider can work.", []string{"GET /health", "GET /ready"}},
+	{"They need no login, so only a list shows that the provider can work. The client asks /health only to tell the version.", []string{"GET /health", "GET /ready"}},
 }
 
 func isLeftOut(name string) bool {

@@ -327,7 +327,11 @@ func companionsOf(t *testing.T, file string) (objects []fields) {
 // newExampleWorld has what the examples expect of a cluster.
 func newExampleWorld(t *testing.T, objects []fields) *world {
 	t.Helper()
-	w := newWorldWith(t, emulator.Options{Version: emulator.Version2026100, Generation: emulator.InPlace})
+	version := emulator.Version2026100
+	if slices.ContainsFunc(objects, func(o fields) bool { return textAt(o, "spec", "forProvider", "apiKind") == "Mcp" }) {
+		version = emulator.Version200Alpha
+	}
+	w := newWorldWith(t, emulator.Options{Version: version, Generation: emulator.InPlace})
 	for _, name := range []string{"gateway-eu", "gateway-us"} {
 		config := &configs.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: name}}
 		config.Spec.Endpoint, config.Spec.Credentials.Source = w.NewGateway(emulator.Options{}).URL(), configs.CredentialsNone

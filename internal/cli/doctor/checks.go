@@ -137,12 +137,12 @@ func checkPolicies(out findings, f *facts) {
 		subscriptions[s.API]++
 	}
 	var open, partly, conditional []Object
-	for _, api := range f.APIs {
-		n := subscriptions[api.Metadata.Name]
-		if n == 0 && len(api.Spec.SubscriptionPlans) == 0 || !isDeployed(api) {
+	for _, api := range f.Artifacts {
+		n := subscriptions[gateway.APIKeyParent{Kind: api.Kind(), Handle: api.Metadata.Name}.APIName()]
+		if n == 0 && len(gateway.OfferedPlans(api.Spec)) == 0 || !api.Routed().Deployed {
 			continue
 		}
-		o := Object{Kind: gateway.KindRestAPI, Name: api.Metadata.Name, Detail: "offers plans"}
+		o := Object{Kind: api.Kind(), Name: api.Metadata.Name, Detail: "offers plans"}
 		if n > 0 {
 			o.Detail = fmt.Sprintf("subscriptions: %d", n)
 		}
@@ -163,15 +163,6 @@ func checkPolicies(out findings, f *facts) {
 		"Unless an operation is meant to be public, add {name: subscription-validation, version: v1} to its policies.", partly)
 	out.group(Warning, "APIs that have subscriptions or plans, and check tokens and limits only under a condition",
 		"Remove the executionCondition of subscription-validation, unless the calls that do not meet it are meant to be public.", conditional)
-}
-
-// isDeployed prefers status, because a create ignores spec.deploymentState.
-func isDeployed[S gateway.ArtifactSpec[S]](a gateway.Artifact[S]) bool {
-	state := a.Spec.Summary().DeploymentState
-	if a.Status != nil {
-		state = cmp.Or(a.Status.State, state)
-	}
-	return state != gateway.StateUndeployed
 }
 
 func checkExpiry(out findings, f *facts) {

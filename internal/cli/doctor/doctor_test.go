@@ -172,6 +172,16 @@ func TestPoliciesAndContexts(t *testing.T) {
 	}
 }
 
+func TestMcpWithoutSubscriptionPolicy(t *testing.T) {
+	f := newFixture(t, emulator.Options{Version: emulator.Version200Alpha})
+	f.gw.AddMCP("public")
+	f.gw.AddMCP("subscribed")
+	f.do(http.MethodPost, "/subscriptions", fields{"apiId": "subscribed", "subscriptionToken": "SECRET"})
+	f.addAPI("subscribed", "/books", nil) // It shares only the handle.
+	_, lines := f.check(1)
+	f.want(lines, "policies error subscribed", "expiry not checked", "owners not checked")
+}
+
 func TestConditionalSubscriptionPolicy(t *testing.T) {
 	f := newFixture(t, emulator.Options{})
 	f.addAPI("sometimes", "/sometimes", fields{

@@ -42,7 +42,7 @@ func newCachingWorld(t *testing.T, g emulator.Generation, changes ...change) *wo
 }
 
 // askVersion is the request without a login that all creates and lists of a minute share.
-const askVersion = "GET /ready"
+const askVersion = "GET /health"
 
 // wantRequests reconciles "s" once after a moment, and checks the requests to the gateway.
 func (w *world) wantRequests(step string, want ...string) {

@@ -61,9 +61,8 @@ func uncheckedSubscriptions(spec gateway.AnySpec) []Note {
 			Correction: "replace the policy with api-key-auth, and give each caller an ApiKey",
 		}}
 	}
-	s, _ := spec.(gateway.RestAPISpec)
-	everyOperation, everyCall := translate.ChecksSubscriptions(s)
-	offersPlans, public := len(s.SubscriptionPlans) > 0, translate.PublicOperations(s)
+	everyOperation, everyCall := translate.ChecksSubscriptions(spec)
+	offersPlans, public := len(gateway.OfferedPlans(spec)) > 0, translate.PublicOperations(spec)
 	var n Note
 	switch {
 	case offersPlans && len(public) > 0:

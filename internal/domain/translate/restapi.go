@@ -56,7 +56,8 @@ const maxPublicOperations = 10
 
 // PublicOperations names the operations that need no subscription, if that looks intended: they are few, and
 // each of the API's other operations needs a subscription for every call.
-func PublicOperations(s gateway.RestAPISpec) (names []string) {
+func PublicOperations(spec gateway.AnySpec) (names []string) {
+	s, _ := spec.(gateway.RestAPISpec) // The operations of an MCP proxy all have the same policies.
 	for _, o := range s.Served() {
 		switch g := subscriptionGuardOf(o); {
 		case g.ChecksAll():

@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
@@ -39,9 +40,10 @@ func SetCreated(cr *v1alpha1.Subscription, b *record.Baseline, origin v1alpha1.O
 	setBaseline(cr, b, v1alpha1.AnnotationCreateAttempt)
 
 	// Status gets enough to rebuild the baseline, should that be removed before the first read.
+	kind, handle := translate.APIFields(b.Fields[spec.FieldAPIID])
 	cr.Status.AtProvider = v1alpha1.SubscriptionObservation{
 		ID: b.ID, Endpoint: b.Endpoint, Origin: originOf(b, origin), HandledRotation: handledRotation,
-		APIID: b.Fields[spec.FieldAPIID], ApplicationID: b.Fields[spec.FieldApplicationID],
+		APIKind: kind, APIID: handle, ApplicationID: b.Fields[spec.FieldApplicationID],
 		BillingCustomerID: b.Fields[spec.FieldBillingCustomerID], BillingSubscriptionID: b.Fields[spec.FieldBillingSubscriptionID],
 	}
 	if v := cr.Status.CreateAttempt; v != nil {
