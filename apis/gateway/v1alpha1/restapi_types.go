@@ -248,7 +248,8 @@ type Policy struct {
 	Name string `json:"name"`
 
 	// Major version of the policy, for example v1. If unset, the gateway uses the
-	// latest version in its image.
+	// latest version in its image. For subscription-validation, the provider then sends v1,
+	// or v2 if a limiter follows it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:Pattern=`^v\d+$`

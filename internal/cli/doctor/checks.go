@@ -41,7 +41,8 @@ type check struct {
 func checks() []check {
 	return []check{
 		{"startup", checkStartup}, {"capacity", checkCapacity}, {"policies", checkPolicies}, {"policies", checkKeyPolicies}, {"contexts", checkContexts},
-		{"policies", checkLimiters}, {"access", checkAccess}, {"permissions", checkPermissions}, {"approvals", checkApprovals},
+		{"policies", checkLimiters}, {"policies", checkPlanLimits},
+		{"access", checkAccess}, {"permissions", checkPermissions}, {"approvals", checkApprovals},
 		{"expiry", checkExpiry}, {"plans", checkPlans}, {"fields", checkFields}, {"owners", checkOwners}, {"owners", checkUnmanagedAPIs},
 		{"owners", checkUnusedSecrets}, {"owners", checkLostTokens}, {"owners", checkEditedTokens}, {"specs", checkSpecs},
 		{"owners", checkLeftOut}, {"upgrade", checkUpgrade},

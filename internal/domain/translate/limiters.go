@@ -89,3 +89,28 @@ func pinned(policies []gateway.Policy, limiterFollows bool) []gateway.Policy {
 	}
 	return policies
 }
+
+// LackingLimiters returns the limiters that some operation which checks tokens needs in order to enforce all of a
+// plan's limits, and lacks.
+func LackingLimiters(spec gateway.AnySpec, plan *gateway.SubscriptionPlan) (lacking []string) {
+	if !NeedsConditions(plan) {
+		return nil // Version 1 enforces such a plan, and specnote.OfLimits judges version 2.
+	}
+	limiterOf := map[string]string{
+		gateway.ConditionRequests: PolicyRequestLimiter, gateway.ConditionToolCalls: PolicyToolLimiter, gateway.ConditionTokens: PolicyTokenLimiter,
+	}
+	for _, o := range spec.Served() {
+		at := slices.IndexFunc(o.Policies, func(p gateway.Policy) bool { return p.Name == subscriptionPolicy })
+		if at < 0 {
+			continue
+		}
+		for _, c := range plan.Conditions {
+			limiter := limiterOf[c.Type]
+			if limiter != "" && !slices.ContainsFunc(o.Policies[at:], func(p gateway.Policy) bool { return p.Name == limiter }) {
+				lacking = append(lacking, limiter)
+			}
+		}
+	}
+	slices.Sort(lacking)
+	return slices.Compact(lacking)
+}
