@@ -461,6 +461,11 @@ type SubscriptionStatus struct {
 	// +optional
 	Deployed bool `json:"deployed,omitempty"`
 
+	// Copy of the baseline annotation, for the provider's own use. It restores the
+	// annotation after kubectl replace, and passes to the successor in a rename.
+	// +optional
+	Baseline string `json:"baseline,omitempty"`
+
 	// ID of a subscription that this resource's annotations name but another
 	// Subscription owns.
 	// +optional

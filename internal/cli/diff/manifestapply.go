@@ -96,10 +96,11 @@ func previousManifest(stored metav1.Object, current fields) fields {
 		owned = runtime.DeepCopyJSON(spec)
 		if b, _ := record.ReadBaseline(stored); b != nil {
 			for _, name := range b.LateInitialized {
-				// An imported Subscription lists its status, which the provider keeps outside the spec.
-				if name != "status" || !b.ManagesStatus {
-					delete(fieldsAt(owned, "forProvider"), name)
-				}
+				delete(fieldsAt(owned, "forProvider"), name)
+			}
+			if b.Imported && !b.ManagesStatus {
+				// Up to v0.14.0, an import copied the status that it found into the spec.
+				delete(fieldsAt(owned, "forProvider"), "status")
 			}
 		}
 	}

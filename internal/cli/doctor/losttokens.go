@@ -39,7 +39,7 @@ func checkLostTokens(out findings, f *facts) {
 		if !ok || mg.Spec.ForProvider.SubscriptionTokenSecretRef != nil {
 			continue
 		}
-		if b, _ := record.ReadBaseline(mg); b != nil && b.TokenLostAt != nil && f.now.Sub(b.TokenLostAt.Time) < lostTokenNote {
+		if b := record.OfSubscription(mg); b.TokenLostAt != nil && f.now.Sub(b.TokenLostAt.Time) < lostTokenNote {
 			lost = append(lost, Object{Kind: gateway.KindSubscription, Namespace: mg.Namespace, Name: mg.Name, Parent: s.API, Detail: describeLoss(s.ApplicationID, b.TokenLostAt.Time)})
 		}
 	}

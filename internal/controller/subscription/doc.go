@@ -28,7 +28,7 @@ limitations under the License.
 //	spec         the desired state and the findings, as values
 //	verdict      whether a subscription has a token; no I/O
 //	remote       the gateway: lists, missing APIs, and reads that lag
-//	kubestore    every write to Kubernetes, in a crash-safe order        the subscription, the pending create, unansweredWrite
+//	kubestore    every write to Kubernetes, in a crash-safe order        the subscription, baseline, the pending create, unansweredWrite
 //	references   resolves the API and the plan
 //	secrets      reads, checks, schedules and publishes the token        token, its times, seenToken, handledRotation, tokenCheck, tokenFilledIn
 //	owner        decides whether a subscription is this resource's       unownedIds

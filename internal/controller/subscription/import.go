@@ -140,7 +140,7 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 	} else if e.Policies.ShouldUpdate() && d.Plan.ID == "" && d.Plan.Problem == nil && live.SubscriptionPlanID != "" {
 		e.Recorder.Event(e.CR, event.Normal("PlanCleared", fmt.Sprintf("The spec names no plan, so plan %q is removed from imported subscription %q", live.SubscriptionPlanID, live.ID)))
 	}
-	in.Baseline = e.records.WithLocation(record.Baseline{Fields: d.Fields(), PlanChoice: d.Plan.Choice, LateInitialized: append(filled, spec.FieldStatus)}, live)
+	in.Baseline = e.records.WithLocation(record.Baseline{Fields: d.Fields(), PlanChoice: d.Plan.Choice, LateInitialized: filled, Imported: true}, live)
 	in.Baseline.CreatedByPredecessor = createdByPredecessor
 	if name := meta.GetExternalName(e.CR); name != "" && name != id {
 		// A takeover found the replacement of the subscription that the manifest names.

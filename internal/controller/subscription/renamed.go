@@ -181,7 +181,9 @@ func completeHandover(h *writeplan.Handover, old, next *v1alpha1.Subscription, i
 		return
 	}
 	b, _ := kubestore.LoadBaseline(old)
-	kubestore.ReportInherited(next, b)
+	if b != nil {
+		kubestore.PassBaseline(next, *b)
+	}
 	update.ForgetIgnored(next)
 	imports := kubestore.Imported(b) || meta.GetExternalName(next) != ""
 	if imports && managed.NewManagementPoliciesResolver(true, next.GetManagementPolicies()).ShouldLateInitialize() {

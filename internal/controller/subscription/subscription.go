@@ -370,10 +370,7 @@ func (e *external) adopt(ctx context.Context, c creation, t token.Token) error {
 // recordCreated records the baseline of a created, recovered or adopted subscription, in the
 // annotations that the runtime stores after Create. t is nil if the subscription's token is unknown.
 func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map[string]string, origin v1alpha1.Origin, t *token.Token) {
-	b := record.Baseline{Fields: fields, PlanChoice: c.Desired.Plan.Choice, TokenLostAt: c.Attempt.TokenLostAt}
-	if c.earlierInFlight && t != nil {
-		b.RepeatedAt = conditions.Seconds(e.Now())
-	}
+	b := record.Baseline{TokenLostAt: c.Attempt.TokenLostAt}
 	rotation := e.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	if c.RotationOpen && c.Baseline == nil {
 		// The rotate-token request stays open if Keeper.PublishBeforeCreate had to keep the old token.
@@ -389,9 +386,8 @@ func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map
 		at := e.Target.WithID(s.GatewayID)
 		e.SetMove(e.CR, was, at)
 		e.Recorder.Event(e.CR, events.Recreated(describeRecreated(was.ID, s.ID), at.Former(was)))
-		b.LateInitialized, b.RecreateSent, b.FormerIDs = was.LateInitialized, true, was.FormerIDsFor(s.ID, meta.GetExternalName(e.CR))
-		b.ManagesStatus, b.SuspendedForLeak = was.ManagesStatus, was.SuspendedForLeak
-		b.TokenLostAt, b.CreatedByPredecessor = was.TokenLostAt, was.CreatedByPredecessor
+		b = was.PassTo(s.ID, meta.GetExternalName(e.CR))
+		b.RecreateSent = true
 		if t == nil || c.keepToken {
 			// The subscription may lack the token that a rotation requested.
 			rotation = e.CR.Status.AtProvider.HandledRotation
@@ -400,6 +396,10 @@ func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map
 		// The manifest has an ID that the subscription did not get, and a GitOps tool will put that ID back.
 		b.FormerIDs = []string{a.RequestedID}
 		meta.SetExternalName(e.CR, s.ID)
+	}
+	b.Fields, b.PlanChoice = fields, c.Desired.Plan.Choice
+	if c.earlierInFlight && t != nil {
+		b.RepeatedAt = conditions.Seconds(e.Now())
 	}
 	kubestore.SetCreated(e.CR, e.records.WithLocation(b, s), origin, rotation)
 	e.forgetSubscription()

@@ -232,13 +232,12 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 			return nil, err
 		}
 	}
-	b := record.Baseline{Fields: in.Desired.Fields(), PlanChoice: in.Desired.Plan.Choice}
+	var b record.Baseline
 	if was != nil {
-		b.LateInitialized, b.FormerIDs = was.LateInitialized, was.FormerIDsFor(v.Ours.ID, named)
-		b.ManagesStatus, b.SuspendedForLeak = was.ManagesStatus, was.SuspendedForLeak
-		b.TokenLostAt, b.CreatedByPredecessor = was.TokenLostAt, was.CreatedByPredecessor
+		b = was.PassTo(v.Ours.ID, named)
 		e.SetMove(e.CR, was, e.Target.WithID(v.Ours.GatewayID))
 	}
+	b.Fields, b.PlanChoice = in.Desired.Fields(), in.Desired.Plan.Choice
 	in.Baseline, in.Attempt = e.records.WithLocation(b, v.Ours), nil
 	if err := e.records.StoreTakeover(ctx, in.Baseline); err != nil {
 		replacement.Drop(e.CR)

@@ -123,6 +123,9 @@ type Baseline struct {
 	LateInitialized []string `json:"lateInitialized,omitempty"`
 	PlanChoice      string   `json:"planChoice,omitempty"`
 
+	// Imported is true for a subscription that the resource has imported, and for each that has replaced it.
+	Imported bool `json:"imported,omitempty"`
+
 	// RecreateSent is true once the provider has tried to recreate the object, which may have left
 	// a copy at a different gateway behind the same endpoint.
 	RecreateSent bool `json:"askedAgain,omitempty"`
@@ -171,6 +174,9 @@ func ReadBaseline(o metav1.Object) (*Baseline, error) {
 	}
 	if b.ID == "" {
 		return nil, nil //nolint:nilnil // A malformed record counts as absent.
+	}
+	if _, isSubscription := o.(*v1alpha1.Subscription); isSubscription {
+		b.readImportWord()
 	}
 	return b, nil
 }
@@ -318,26 +324,28 @@ func decode(raw string, into versioned) (bool, error) {
 // ReadConfirmedAttempt relies on when it compares the annotation with status.
 func WriteAttempt(o metav1.Object, a Attempt) {
 	a.Version = Version
-	write(o, v1alpha1.AnnotationCreateAttempt, a)
+	meta.AddAnnotations(o, map[string]string{v1alpha1.AnnotationCreateAttempt: encode(&a)})
 }
 
 // WriteBaseline sets the baseline annotation in memory. Equal baselines give identical text, so an
 // unchanged baseline does not change the resource.
 func WriteBaseline(o metav1.Object, b Baseline) {
-	b.Version = Version
-	write(o, v1alpha1.AnnotationBaseline, b)
+	meta.AddAnnotations(o, map[string]string{v1alpha1.AnnotationBaseline: b.Text()})
 }
 
-func write(o metav1.Object, key string, v any) {
+// Text returns the form in which the annotation and a Subscription's status have a baseline.
+func (b *Baseline) Text() string {
+	stored := *b
+	stored.Version = Version
+	stored.writeImportWord()
+	return encode(&stored)
+}
+
+func encode(v versioned) string {
 	raw, err := json.Marshal(v)
 	if err != nil {
 		// Strings, numbers, booleans, and slices and maps of strings always encode.
 		panic(err)
 	}
-	annotations := o.GetAnnotations()
-	if annotations == nil {
-		annotations = map[string]string{}
-	}
-	annotations[key] = string(raw)
-	o.SetAnnotations(annotations)
+	return string(raw)
 }

@@ -46,8 +46,7 @@ func CreatedByProvider(cr *v1alpha1.Subscription) bool {
 	// and an adoption remove the annotation, unless a restored connection Secret shows that the token is a predecessor's.
 	origin, sentToken := cr.Status.AtProvider.Origin, metav1.HasAnnotation(cr.ObjectMeta, v1alpha1.AnnotationTokenMemory)
 	if origin == v1alpha1.OriginImported {
-		b, _ := record.ReadBaseline(cr)
-		return b != nil && b.CreatedByPredecessor
+		return record.OfSubscription(cr).CreatedByPredecessor
 	}
 	return origin == v1alpha1.OriginCreated || sentToken
 }

@@ -34,7 +34,7 @@ func SetAttempt(cr *v1alpha1.Subscription, in spec.Inputs, a *record.Attempt) sp
 	if in.Baseline != nil {
 		b := *in.Baseline
 		b.RecreateSent = true
-		record.WriteBaseline(cr, b)
+		setBesideEditedName(cr, &b)
 		in.Baseline = &b
 	}
 	record.WriteAttempt(cr, *a)

@@ -37,15 +37,14 @@ import (
 // SetCreated replaces the record of a create by the baseline of its result, in memory. The runtime stores
 // the annotations after Create.
 func SetCreated(cr *v1alpha1.Subscription, b *record.Baseline, origin v1alpha1.Origin, handledRotation string) {
-	setBaseline(cr, b, v1alpha1.AnnotationCreateAttempt)
-
-	// Status gets enough to rebuild the baseline, should that be removed before the first read.
+	// Status confirms the baseline, should that be removed before the first read.
 	kind, handle := translate.APIFields(b.Fields[spec.FieldAPIID])
 	cr.Status.AtProvider = v1alpha1.SubscriptionObservation{
 		ID: b.ID, Endpoint: b.Endpoint, Origin: originOf(b, origin), HandledRotation: handledRotation,
 		APIKind: kind, APIID: handle, ApplicationID: b.Fields[spec.FieldApplicationID],
 		BillingCustomerID: b.Fields[spec.FieldBillingCustomerID], BillingSubscriptionID: b.Fields[spec.FieldBillingSubscriptionID],
 	}
+	setBaseline(cr, b, v1alpha1.AnnotationCreateAttempt)
 	if v := cr.Status.CreateAttempt; v != nil {
 		// Narrow status.createAttempt to this ID. It then confirms the baseline until
 		// status.atProvider does, and keeps no other subscription from being adopted.
@@ -78,6 +77,7 @@ func (w Writer) StoreTakeover(ctx context.Context, b *record.Baseline) error {
 // StoreReplacement stores status, and then the annotations. After a crash between the two writes, the next
 // reconcile trusts status.
 func (w Writer) StoreReplacement(ctx context.Context, b *record.Baseline) error {
+	reportBaseline(w.CR, b)
 	// The response would overwrite the annotations that are yet to be stored.
 	stored := w.CR.DeepCopy()
 	if err := w.Kube.Status().Update(ctx, stored); err != nil {
@@ -90,14 +90,18 @@ func (w Writer) StoreReplacement(ctx context.Context, b *record.Baseline) error 
 	return w.StoreAnnotations(ctx, b)
 }
 
-// StoreAnnotations stores the baseline and the last create. An external-name that the user edited stays,
-// for Updater.Compare to report.
+// StoreAnnotations stores the baseline and the last create.
 func (w Writer) StoreAnnotations(ctx context.Context, b *record.Baseline) error {
-	name, renamed := meta.GetExternalName(w.CR), CheckExternalName(b, w.CR) != nil
-	if setBaseline(w.CR, b); renamed {
-		meta.SetExternalName(w.CR, name)
-	}
+	setBesideEditedName(w.CR, b)
 	return persist.StoreAnnotations(ctx, w.Kube, w.CR)
+}
+
+// setBesideEditedName is setBaseline that leaves an external-name which the user has edited, for Updater.Compare to report.
+func setBesideEditedName(cr *v1alpha1.Subscription, b *record.Baseline) {
+	name, renamed := meta.GetExternalName(cr), CheckExternalName(b, cr) != nil
+	if setBaseline(cr, b); renamed {
+		meta.SetExternalName(cr, name)
+	}
 }
 
 // StoreBaseline is setBaseline with a patch, for Observe, whose annotations the runtime does not
@@ -123,12 +127,38 @@ func (w Writer) StoreBaseline(ctx context.Context, b *record.Baseline, obsolete 
 	return errors.Wrapf(persist.PatchMetadata(ctx, w.Kube, w.CR, map[string]any{"annotations": patch}), "cannot record the baseline of subscription %q", b.ID)
 }
 
-// setBaseline sets the baseline and the external-name in memory, and removes obsolete annotations.
+// setBaseline is the only function that sets the baseline's annotation. It also sets the external-name and the copy in
+// status, and removes obsolete annotations, all in memory. The other functions of this file differ in how they write.
 func setBaseline(cr *v1alpha1.Subscription, b *record.Baseline, obsolete ...string) {
 	stored := *b
 	stored.Replacement = replacementForBaseline(cr)
 	record.SetBaseline(cr, stored)
 	meta.RemoveAnnotations(cr, obsolete...)
+	reportBaseline(cr, b)
+}
+
+// reportBaseline copies a baseline into status, if status describes its subscription. Any user can write the
+// annotation, so a subscription gets into status only once it is known to be the resource's.
+func reportBaseline(cr *v1alpha1.Subscription, b *record.Baseline) {
+	if b.ID != cr.Status.AtProvider.ID {
+		return
+	}
+	stored := *b
+	stored.Replacement = nil // status.replacement has more.
+	cr.Status.Baseline = stored.Text()
+	cr.Status.FormerIDs, cr.Status.ManagesStatus, cr.Status.TokenLostAt = b.FormerIDs, b.ManagesStatus, b.TokenLostAt
+}
+
+// PassBaseline gives a successor, which has got the old resource's status, that resource's baseline.
+func PassBaseline(next *v1alpha1.Subscription, b record.Baseline) {
+	// Like an import, a successor may leave out the fields that the gateway has.
+	b.LateInitialized = slices.Clone(b.LateInitialized)
+	for _, f := range absentFields(next.Spec.ForProvider) {
+		if b.Fields[f] != "" && !slices.Contains(b.LateInitialized, f) {
+			b.LateInitialized = append(b.LateInitialized, f)
+		}
+	}
+	reportBaseline(next, &b)
 }
 
 // NeedsStoring reports whether the annotations were removed or edited, lag behind status, or are

@@ -46,8 +46,8 @@ func (w Writer) Load(ctx context.Context) (spec.Inputs, error) {
 	}
 	b, err := w.preferStatus(ctx, baselineOrStatus(w.CR, r.Baseline))
 	if b != nil && w.CR.Status.Deployed {
-		// After a rollback, v0.14.0 drops this record from status, and may leave it in the annotation.
-		b.ManagesStatus = w.CR.Status.ManagesStatus
+		// The annotation's write may have failed, and the status that was found must be judged only once.
+		b.ManagesStatus = b.ManagesStatus || w.CR.Status.ManagesStatus
 	}
 	return spec.Inputs{Baseline: b, Attempt: r.Attempt}, err
 }
@@ -64,7 +64,7 @@ func LoadBaseline(cr *v1alpha1.Subscription) (*record.Baseline, error) {
 // ValidID matches the IDs that a gateway accepts from a caller.
 var ValidID = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
 
-// baselineOrStatus returns b, or rebuilds a removed or garbled baseline from status. Status can be trusted: only
+// baselineOrStatus returns b, or takes a removed or garbled baseline from status. Status can be trusted: only
 // the provider should be able to write it, and does so only for the subscription's owner.
 func baselineOrStatus(cr *v1alpha1.Subscription, b *record.Baseline) *record.Baseline {
 	// While the create-attempt annotation is there, leave it to recoverPending to find and record the result.
@@ -85,9 +85,16 @@ func createdOrAdopted(cr *v1alpha1.Subscription) bool {
 	return o == v1alpha1.OriginCreated || o == v1alpha1.OriginAdopted
 }
 
-// baselineFromStatus rebuilds a baseline. Gaps are filled so that no new edit is refused and no
-// new access is granted.
 func baselineFromStatus(cr *v1alpha1.Subscription) *record.Baseline {
+	if b := record.InStatus(cr); b != nil {
+		return b
+	}
+	return rebuildBaseline(cr)
+}
+
+// rebuildBaseline opens the status of v0.15.0 or earlier, which has only some fields of the baseline. Gaps are filled
+// so that no new edit is refused and no new access is granted.
+func rebuildBaseline(cr *v1alpha1.Subscription) *record.Baseline {
 	at, p := cr.Status.AtProvider, cr.Spec.ForProvider
 	requested := at.ExternalRefID
 	if requested == "" || spec.MayBeAssigned(requested) && requested != string(cr.GetUID()) {
@@ -96,7 +103,7 @@ func baselineFromStatus(cr *v1alpha1.Subscription) *record.Baseline {
 	}
 	b := &record.Baseline{
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, APIInternalID: at.APIInternalID, FormerIDs: cr.Status.FormerIDs,
-		ManagesStatus: cr.Status.ManagesStatus, TokenLostAt: cr.Status.TokenLostAt,
+		ManagesStatus: cr.Status.ManagesStatus, TokenLostAt: cr.Status.TokenLostAt, Imported: !createdOrAdopted(cr),
 		Fields: spec.Desired{
 			ExternalRefID:         requested,
 			APIID:                 translate.APINameInStatus(cr),
@@ -107,18 +114,21 @@ func baselineFromStatus(cr *v1alpha1.Subscription) *record.Baseline {
 	}
 	// A gateway reports an externalRefId that the spec never had, and the spec may have lost a
 	// late-initialised billing ID.
+	b.LateInitialized = absentFields(p)
+	return b
+}
+
+// absentFields returns the immutable fields that a spec lacks, and that a subscription may have all the same.
+func absentFields(p v1alpha1.SubscriptionParameters) (absent []string) {
 	for f, given := range map[string]*string{
 		spec.FieldExternalRefID: p.ExternalRefID, spec.FieldBillingCustomerID: p.BillingCustomerID, spec.FieldBillingSubscriptionID: p.BillingSubscriptionID,
 	} {
 		if given == nil {
-			b.LateInitialized = append(b.LateInitialized, f)
+			absent = append(absent, f)
 		}
 	}
-	if !createdOrAdopted(cr) {
-		b.LateInitialized = append(b.LateInitialized, spec.FieldStatus)
-	}
-	slices.Sort(b.LateInitialized)
-	return b
+	slices.Sort(absent)
+	return absent
 }
 
 // preferStatus returns the baseline from status if a user has edited the annotation. Another application under the
@@ -160,11 +170,8 @@ func (w Writer) AsRecorded(b *record.Baseline, live *gateway.Subscription) bool 
 	return MatchesBaseline(b, live) && b.Endpoint == w.Target.Endpoint && b.GatewayID == live.GatewayID
 }
 
-// Imported reports whether a baseline is that of an import. All releases mark an import by listing the status as
-// late-initialised, whether or not they have copied it into the spec.
-func Imported(b *record.Baseline) bool {
-	return b != nil && slices.Contains(b.LateInitialized, spec.FieldStatus)
-}
+// Imported reports whether a baseline, which may be nil, is that of an import.
+func Imported(b *record.Baseline) bool { return b != nil && b.Imported }
 
 // MayOwn reports whether a Subscription may own a subscription on any gateway.
 func MayOwn(cr *v1alpha1.Subscription) bool {

@@ -29,7 +29,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
@@ -57,20 +56,9 @@ func (w Writer) ReportObserved(ctx context.Context, in spec.Inputs, s *gateway.S
 	w.CR.Status.AtProvider.Origin = v1alpha1.OriginImported
 }
 
-// ReportInherited completes the status that a successor has got, from the old resource's baseline. The successor
-// rebuilds its own baseline from status.
-func ReportInherited(cr *v1alpha1.Subscription, was *record.Baseline) {
-	switch at := &cr.Status.AtProvider; {
-	case at.Origin == "" && !Imported(was):
-		at.Origin = v1alpha1.OriginAdopted
-	case was.CreatedByPredecessor && cr.Status.ManagesStatus:
-		at.Origin = v1alpha1.OriginCreated
-	}
-}
-
 // ClearOwned removes the subscription from the status of a resource that owns none.
 func ClearOwned(cr *v1alpha1.Subscription) {
-	cr.Status.AtProvider, cr.Status.Deployed = v1alpha1.SubscriptionObservation{}, false
+	cr.Status.AtProvider, cr.Status.Baseline, cr.Status.Deployed = v1alpha1.SubscriptionObservation{}, "", false
 }
 
 // ReportRefusedID writes into status that the subscription in the baseline is another resource's.
@@ -122,8 +110,7 @@ func (w Writer) reportLive(ctx context.Context, in spec.Inputs, s *gateway.Subsc
 	if in.Baseline != nil {
 		// The spec may have a refused edit.
 		api = cmp.Or(in.Baseline.Fields[spec.FieldAPIID], api)
-		w.CR.Status.FormerIDs, w.CR.Status.ManagesStatus = in.Baseline.FormerIDs, in.Baseline.ManagesStatus
-		w.CR.Status.TokenLostAt = in.Baseline.TokenLostAt
+		reportBaseline(w.CR, in.Baseline)
 	}
 	at.APIKind, at.APIID = translate.APIFields(api)
 	at.APIInternalID = s.APIID

@@ -147,9 +147,7 @@ func (r *Replacer) routerBacklog() *metav1.Duration {
 
 // own makes a new subscription the owned subscription, in memory, and returns the new baseline.
 func (r *Replacer) own(ctx context.Context, in spec.Inputs, s *gateway.Subscription) *record.Baseline {
-	was := in.Baseline
-	in.Baseline = r.records.WithLocation(*was, s)
-	in.Baseline.FormerIDs = was.FormerIDsFor(s.ID, meta.GetExternalName(r.CR))
+	in.Baseline = r.records.WithLocation(in.Baseline.PassTo(s.ID, meta.GetExternalName(r.CR)), s)
 	r.records.ReportOwned(ctx, in, s)
 	r.updater.AcceptUpdatedAt(s)
 	r.updater.ForgetIgnored()
