@@ -85,7 +85,7 @@ func resolveAPI(ctx context.Context, kube client.Reader, cr apiKey, issued selec
 }
 
 // fits is false if the successor asks for another name or issuer, which the gateway cannot give an existing key.
-func fits(_ context.Context, _ client.Reader, old, next apiKey, v succession.Verdict) (bool, error) {
+func fits(old, next apiKey, v succession.Verdict) (bool, error) {
 	otherName := meta.GetExternalName(next) != "" && v.Link != succession.ByName
 	return !otherName && next.Spec.ForProvider.Issuer == old.Spec.ForProvider.Issuer, nil
 }

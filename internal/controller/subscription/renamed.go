@@ -108,7 +108,7 @@ func resolveAPI(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscripti
 }
 
 // fits is false if the successor asks for a value that a gateway cannot give an existing subscription.
-func fits(ctx context.Context, kube client.Reader, old, next *v1alpha1.Subscription, v succession.Verdict) (bool, error) {
+func fits(old, next *v1alpha1.Subscription, v succession.Verdict) (bool, error) {
 	b, err := kubestore.LoadBaseline(old)
 	if b == nil {
 		return false, err
@@ -134,41 +134,7 @@ func fits(ctx context.Context, kube client.Reader, old, next *v1alpha1.Subscript
 		ExternalRefID: spec.Value(p.ExternalRefID), ApplicationID: b.Fields[spec.FieldApplicationID],
 		BillingCustomerID: spec.Value(p.BillingCustomerID), BillingSubscriptionID: spec.Value(p.BillingSubscriptionID),
 	}
-	if checkImmutable(next, b, d, kubestore.InStatus(old)) != nil {
-		return false, nil //nolint:nilerr // The refusal is the answer.
-	}
-	// A new plan is no reason to delete a subscription whose token no Secret has.
-	if named || kubestore.Imported(b) && old.Status.AtProvider.Token == nil && p.SubscriptionTokenSecretRef == nil {
-		return true, nil
-	}
-	otherPlan, err := asksForOtherPlan(ctx, kube, next, old.Status.AtProvider)
-	return !otherPlan, err
-}
-
-// asksForOtherPlan is false while the plan is unknown.
-func asksForOtherPlan(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription, at v1alpha1.SubscriptionObservation) (bool, error) {
-	isOther := func(name string) bool {
-		return at.SubscriptionPlanID == "" || at.SubscriptionPlanName != "" && at.SubscriptionPlanName != name
-	}
-	switch p := cr.Spec.ForProvider; {
-	case at.ID == "":
-		return false, nil
-	case p.SubscriptionPlanID != nil:
-		return *p.SubscriptionPlanID != at.SubscriptionPlanID, nil
-	case p.SubscriptionPlanName != nil:
-		return isOther(*p.SubscriptionPlanName), nil
-	case p.SubscriptionPlanIDRef == nil && p.SubscriptionPlanIDSelector == nil:
-		// An import fills in its plan.
-		return at.SubscriptionPlanID != "" && at.Origin != v1alpha1.OriginImported, nil
-	}
-	hasIt := func(plan *v1alpha1.SubscriptionPlan) bool {
-		return at.SubscriptionPlanID != "" && cmp.Or(plan.Status.AtProvider.ID, meta.GetExternalName(plan)) == at.SubscriptionPlanID
-	}
-	plan, err := rules.Resolve(ctx, kube, references.Plan(), cr, hasIt)
-	if plan == nil || hasIt(plan) {
-		return false, err
-	}
-	return plan.Status.AtProvider.ID != "" || isOther(plan.Spec.ForProvider.PlanName), nil
+	return checkImmutable(next, b, d, kubestore.InStatus(old)) == nil, nil
 }
 
 func completeHandover(h *writeplan.Handover, old, next *v1alpha1.Subscription, inherits bool) {

@@ -376,3 +376,22 @@ func TestAnEndedLeakStaysEnded(t *testing.T) {
 		})
 	}
 }
+
+// contract: A14
+func TestASuccessorAppliesAnotherPlanLikeAnEdit(t *testing.T) {
+	for gname, g := range sorted(generations()) {
+		t.Run(gname, func(t *testing.T) {
+			w, token := settled(t, g, generated, never)
+			was, gold := w.only(), w.addPlan("Gold")
+			w.rename(planID(gold.ID))
+			cr := w.reconcileThrice("renamed")
+			if w.wantCalls(true, token); w.only().ID != was.ID || w.count(http.MethodDelete) > 0 {
+				t.Error("the subscription was deleted")
+			}
+			applied, refused := w.only().SubscriptionPlanID == gold.ID, cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonLegacyGateway
+			if applied != (g == emulator.InPlace) || refused == applied {
+				t.Errorf("the plan is applied: %t, and refused: %t", applied, refused)
+			}
+		})
+	}
+}

@@ -92,7 +92,7 @@ func (c Credentials[T]) awaits(ctx context.Context, kube client.Reader, old, nex
 		// The gateway itself refuses an ID or a value that is taken.
 		return nil, nil
 	}
-	if object, err := c.passesObject(ctx, kube, old, next, v); err != nil || !object && !hasOnlyStatus {
+	if object, err := c.passesObject(old, next, v); err != nil || !object && !hasOnlyStatus {
 		return nil, err
 	}
 	return rules.Problemf(v1alpha1.ReasonConflict, "%s %q has the same %s; delete it if you have renamed it, which hands its %s over, or else give this %[1]s another %[3]s",

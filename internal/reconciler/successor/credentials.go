@@ -66,7 +66,7 @@ type Credentials[T v1alpha1.Credential] struct {
 	// ResolveAPI returns the resource that a reference or selector leads to, or nil.
 	ResolveAPI func(ctx context.Context, kube client.Reader, cr T, issued selection.Issued) (v1alpha1.Managed, error)
 	// Fits reports whether the gateway's object can serve the successor's spec. Otherwise it is created again.
-	Fits func(ctx context.Context, kube client.Reader, old, next T, v succession.Verdict) (bool, error)
+	Fits func(old, next T, v succession.Verdict) (bool, error)
 	// Complete adds the kind's own part to a hand-over. inherits is true if next, which is h.After, has just got
 	// the old resource's status.
 	Complete func(h *writeplan.Handover, old, next T, inherits bool)
@@ -102,7 +102,7 @@ func (c Credentials[T]) Find(ctx context.Context, kube client.Reader, old T) (*w
 	if c.Evidence(next).Creating {
 		return nil, scheduling.RetryAfter(errors.Errorf("waiting for the result of a create by the successor %q; if this lasts, see its conditions", next.GetName()), time.Second)
 	}
-	object, err := c.passesObject(ctx, kube, old, next, v)
+	object, err := c.passesObject(old, next, v)
 	if err != nil {
 		return nil, err
 	}
@@ -124,12 +124,12 @@ func (c Credentials[T]) FindObject(ctx context.Context, kube client.Reader, old 
 	return h, nil
 }
 
-func (c Credentials[T]) passesObject(ctx context.Context, kube client.Reader, old, next T, v succession.Verdict) (bool, error) {
+func (c Credentials[T]) passesObject(old, next T, v succession.Verdict) (bool, error) {
 	// Without the policy Update, the successor could send no withdrawal.
 	if v.Link == succession.ByApplication || !c.Evidence(old).Owns || !managed.NewManagementPoliciesResolver(true, next.GetManagementPolicies()).ShouldUpdate() {
 		return false, nil
 	}
-	return c.Fits(ctx, kube, old, next, v)
+	return c.Fits(old, next, v)
 }
 
 func (c Credentials[T]) handover(ctx context.Context, kube client.Reader, old, next T, link succession.Link, object bool) (*writeplan.Handover, error) {
