@@ -149,8 +149,9 @@ func decideStep(f replacementFacts) stepKind {
 		return stepDeleteSecond
 	case f.SecondStatusDiffers:
 		return stepStatus
-	case f.Create == createUnanswered && f.StatusDiffers:
-		// A resumption need not wait until the create has expired. The create's result gets the status once it is found.
+	case f.Create == createUnanswered && f.StatusDiffers && f.Token != token.Changed:
+		// A resumption without a new token need not wait until the create has expired. The create's result gets the
+		// status once it is found.
 		return stepStatus
 	case f.Create != createNone:
 		return decidePendingCreate(f)

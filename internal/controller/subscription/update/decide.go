@@ -44,6 +44,9 @@ type updateFacts struct {
 	// Refusal is set if plan or token needs a replacement, which is refused.
 	Refusal *rules.Problem
 
+	// AwaitsToken is the result of Change.awaitsToken.
+	AwaitsToken bool
+
 	// Accepted is the updatedAt that was last accepted, or zero.
 	Accepted time.Time
 
@@ -91,7 +94,7 @@ type decision struct {
 const planPatience = 2 * time.Second
 
 // decideUpdate decides which request to send. A problem that blocks plan and token never blocks
-// the status: access is revoked first, and the problem is reported afterwards.
+// a withdrawal: access is revoked first, and the problem is reported afterwards.
 func decideUpdate(f updateFacts) decision {
 	d := f.Desired
 	fields := spec.Differs(d, f.Observed)
@@ -103,7 +106,7 @@ func decideUpdate(f updateFacts) decision {
 	revokes := statusDiffers && d.Revokes()
 	externalWrite := verdict.HistoryOf(f.Accepted, &f.Observed, f.UpdatesOnlyStatus).Changed()
 	statusOnly := func(p *rules.Problem) decision {
-		if statusDiffers {
+		if statusDiffers && !f.AwaitsToken {
 			return decision{Action: actionStatus, Problem: p}
 		}
 		return decision{Problem: p}
