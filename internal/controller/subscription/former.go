@@ -25,6 +25,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leakguard"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -81,4 +82,21 @@ func (e *external) withdrawFormer(ctx context.Context, w formerWithdrawal) error
 		e.Recorder.Event(e.CR, event.Warning("Replaced", fmt.Errorf("set the replaced subscription %q to %s: it was back at the gateway, as after a restore, and %s; delete it there, unless it has the only copy of an imported customer's token", id, w.status, why)))
 	}
 	return nil
+}
+
+// endRestoredOverlap deletes the second subscription of an ended in-place overlap, which a restore has brought back. That
+// subscription may have the token that the update is about to send, while the owned one has the withdrawn token again.
+func (e *external) endRestoredOverlap(ctx context.Context, c update.Change) {
+	// A withdrawal waits for no list, and observeFormer follows it.
+	if len(c.Baseline.FormerIDs) == 0 || !c.SendsToken() || e.updater.NeedsRevoking(c.Desired, &c.Live) || !e.Policies.ShouldDelete() {
+		return
+	}
+	// After a failure the update gets a 409, and both are tried again.
+	former, _ := e.owners.ListFormer(ctx, c.Inputs)
+	for _, s := range former {
+		// An earlier subscription was replaced, and may have the only copy of an imported token.
+		if s.CreatedAt.After(c.Live.CreatedAt) && e.records.DeleteSubscription(ctx, s.ID) == nil {
+			e.Recorder.Event(e.CR, event.Warning("Replaced", fmt.Errorf("deleted the second subscription %q of an ended overlap again: it was back at the gateway, as after a restore", s.ID)))
+		}
+	}
 }

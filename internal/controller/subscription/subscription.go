@@ -167,6 +167,7 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 		b, err = o.replace.Baseline, e.replacer.Take(ctx, *o.replace)
 		e.references.AwaitPlan(ctx, o.replace.Desired, e.problemOf(err))
 	} else {
+		e.endRestoredOverlap(ctx, *o.change)
 		b, err = o.change.Baseline, e.updater.Apply(ctx, *o.change)
 		if o.change.Refusal == nil { // Otherwise the provider has refused the plan, and has not sent it.
 			e.references.AwaitPlan(ctx, o.change.Desired, e.problemOf(err))

@@ -24,6 +24,7 @@ package update
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 
@@ -78,6 +79,11 @@ func (c Change) Blocked(cr *v1alpha1.Subscription) bool {
 func (c Change) awaitsToken(cr *v1alpha1.Subscription) bool {
 	resumes := c.Desired.Status == gateway.SubscriptionActive && c.Live.Status != gateway.SubscriptionActive
 	return resumes && (c.Token.State == token.Changed || c.Token.State == token.Missing && !spec.GeneratesToken(cr))
+}
+
+// SendsToken reports whether the update gives an in-place gateway a token that the subscription may lack.
+func (c Change) SendsToken() bool {
+	return c.decision.Action == actionFull && !c.expectsLegacy && c.Token.State != token.Unmanaged && slices.Contains(c.Differences(), spec.FieldToken)
 }
 
 // Differences returns the fields that spec.Differs names, and the token if the gateway may have another token.
