@@ -89,7 +89,7 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 		}
 	default:
 	}
-	if next == stepCreate && in.Refusal == nil && r.expectsConflict(step) {
+	if next == stepCreate && in.Refusal == nil && r.expectsConflict(ctx, step) {
 		if err := r.tokens.RefusePasted(ctx, step.Token, step.Baseline); err != nil && !errors.As(err, &in.Refusal) {
 			return in, nil, err
 		}
@@ -285,8 +285,9 @@ func (r *Replacer) publishedToken(ctx context.Context) (t token.Token, published
 
 // expectsConflict reports whether the create of a change of plan is going to get a 409. Any other token may be new
 // to the gateway, so diff has to predict a replacement for it.
-func (r *Replacer) expectsConflict(step Step) bool {
-	return step.recreates && (step.Token.State == token.Applied || step.wasRefused()) && !r.leaks.State().PublishedLeaked
+func (r *Replacer) expectsConflict(ctx context.Context, step Step) bool {
+	asImported := step.Token.State == token.Unknown && r.tokens.NeedsConfirmation() && r.tokens.IsUnedited(ctx)
+	return step.recreates && (step.Token.State == token.Applied || asImported || step.wasRefused()) && !r.leaks.State().PublishedLeaked
 }
 
 // wasRefused reports whether a create with this version of the token's Secret was refused.

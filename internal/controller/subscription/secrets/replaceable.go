@@ -48,13 +48,17 @@ func asksForGenerated(cr *v1alpha1.Subscription, in spec.Inputs) bool {
 // mayBeEdited reports whether a user's Secret may have a new token. It reads only the cache, so that an idle poll
 // and a new label cost no request.
 func (k *Keeper) mayBeEdited(ctx context.Context, in spec.Inputs, live *gateway.Subscription) bool {
-	at, cached := k.CR.Status.AtProvider, k.cachedSource(ctx)
-	if at.IgnoredUpdate != nil && at.IgnoredUpdate.Token != nil {
+	if at := k.CR.Status.AtProvider; at.IgnoredUpdate != nil && at.IgnoredUpdate.Token != nil {
 		// The token was edited under the policy Never.
 		return true
 	}
-	foundUnchanged := at.SeenToken != nil && at.SeenToken.TokenVersion == *cached && at.SeenToken.Check == ""
-	return !foundUnchanged && !token.SameVersion(k.LastApplied(in, live), cached)
+	return !k.IsUnedited(ctx) && !token.SameVersion(k.LastApplied(in, live), k.cachedSource(ctx))
+}
+
+// IsUnedited reports whether a user's Secret has the version that the provider saw at the import, or has checked since.
+func (k *Keeper) IsUnedited(ctx context.Context) bool {
+	seen := k.CR.Status.AtProvider.SeenToken
+	return seen != nil && seen.Check == "" && seen.TokenVersion == *k.cachedSource(ctx)
 }
 
 // IsOverwritten reports whether the connection Secret is known to have another value than the generated token that
