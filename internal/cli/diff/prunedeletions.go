@@ -222,6 +222,11 @@ func (d *deletions) delete(ctx context.Context, it *item) error {
 // observeDeleted asks the controller whether a deleted resource has an object to delete.
 func (d *deletions) observeDeleted(ctx context.Context, it *item) (bool, error) {
 	_, err := d.ask(ctx, it, deepCopy(it.mg))
+	for _, s := range it.plan.Steps {
+		if s.Reason == writeplan.ResourceDeleted {
+			it.note(s.Notes...)
+		}
+	}
 	return it.plan.Has(writeplan.Delete), err
 }
 

@@ -42,6 +42,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
 // A step is the input of Create, Update and Delete.
@@ -71,6 +72,7 @@ type step struct {
 	rewrites *gateway.APIKey
 	// handover takes the place of a deletion.
 	handover *writeplan.Handover
+	nearMiss successor.NearMiss
 	// shortens is true for a result of shortenExpiry, which other steps may follow.
 	shortens bool
 }
@@ -233,7 +235,7 @@ func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
 	s := step{location: l, value: v, keys: decideKeys(l, v, "")}
 	s.remove = names(s.keys.all())
 	if len(s.remove) > 0 {
-		s.reason = writeplan.ResourceDeleted
+		s.reason, s.nearMiss = writeplan.ResourceDeleted, e.rename.FindNearMiss(ctx, e.Kube, e.cr)
 	}
 	e.trackStale(s)
 	if !e.cr.Status.Deployed && l.action == manage && s.keys.current() != nil {

@@ -48,7 +48,7 @@ func (e *external) Plan(_ apiKey) writeplan.Plan {
 		}}
 	case s.reason == "":
 	case meta.WasDeleted(e.cr):
-		p.Steps = []writeplan.Step{{Action: writeplan.Delete, Reason: s.reason}}
+		p.Steps = []writeplan.Step{{Action: writeplan.Delete, Reason: s.reason, Notes: s.nearMiss.Notes()}}
 	case e.Policies.ShouldUpdate():
 		p.Steps = []writeplan.Step{describe(e.cr, s)}
 	}

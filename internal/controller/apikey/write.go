@@ -341,5 +341,8 @@ func (e *external) Delete(ctx context.Context, _ apiKey) (managed.ExternalDelete
 		return managed.ExternalDelete{}, e.handOver(ctx, e.next.handover)
 	}
 	_, err := e.send(ctx, e.next)
+	if err == nil {
+		e.next.nearMiss.Report(e.Recorder, e.cr)
+	}
 	return managed.ExternalDelete{}, err
 }

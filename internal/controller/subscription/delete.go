@@ -32,6 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
 // A deletion holds the values that Observe passes to Delete.
@@ -40,6 +41,8 @@ type deletion struct {
 
 	// id names the owned subscription, a replacement's second subscription, or a pending create's result.
 	id string
+	// nearMiss is set only for the owned subscription.
+	nearMiss successor.NearMiss
 }
 
 // observeDeleted is the phase for a resource that is being deleted.
@@ -79,7 +82,11 @@ func (e *external) observeDeleted(ctx context.Context, in spec.Inputs) (*observa
 	if live == nil || err != nil {
 		return &observation{}, err
 	}
-	return &observation{exists: true, remove: &deletion{Inputs: in, id: live.ID}}, nil
+	d := &deletion{Inputs: in, id: live.ID}
+	if in.Baseline != nil && live.ID == in.Baseline.ID {
+		d.nearMiss = e.rename.FindNearMiss(ctx, e.Kube, e.CR)
+	}
+	return &observation{exists: true, remove: d}, nil
 }
 
 // findToDelete returns the next subscription to delete: a replacement's second subscription, then the owned

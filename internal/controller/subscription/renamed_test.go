@@ -395,3 +395,18 @@ func TestASuccessorAppliesAnotherPlanLikeAnEdit(t *testing.T) {
 		})
 	}
 }
+
+// contract: A14
+func TestANearMissIsReported(t *testing.T) {
+	for why, c := range sorted(map[string]change{"another applicationId": application("other"), "another API": api("films"), "another token": tokenIn("other")}) {
+		t.Run(why, func(t *testing.T) {
+			w, _ := settled(t, emulator.InPlace)
+			w.addAPI("films")
+			w.add(tokenSecret("other", otherToken))
+			w.rename(c)
+			if got := w.h.Events.Messages("NoSuccessor"); len(got) != 1 || !strings.Contains(got[0], why) {
+				t.Errorf("got %q", got)
+			}
+		})
+	}
+}

@@ -214,6 +214,7 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 	}
 	e.memory.deleted = err == nil && d.id != kubestore.SecondID(cr)
 	if d.id == d.Baseline.ID {
+		d.nearMiss.Report(e.Recorder, cr)
 		e.owners.ReportLeftBehind()
 		e.EndReadLag()
 	}

@@ -93,6 +93,8 @@ type Verdict struct {
 	Link Link
 	// SameAPI is true if both are known to ask for the same API, or for APIs at the same URL.
 	SameAPI bool
+	// Objection is set in place of Link if something contradicts the link. It completes "because".
+	Objection string
 }
 
 // Judge applies the rule to one resource.
@@ -111,25 +113,50 @@ func Judge(old, next Resource) Verdict {
 	// An edit of a shared Secret is a rotation, and no other value.
 	sameSource := old.Source != "" && old.Source == next.Source
 	bothKnown := old.Value != "" && next.Value != ""
-	// Deleting an access is how a team ends its token, also if the team applies the same manifest again.
-	otherAccess := old.OfAccess && (old.Controller == "" || old.Controller != next.Controller)
 	bothOwn := old.Source != "" && next.Source != ""
+	otherValue := bothKnown && !sameSource && old.Value != next.Value
+	var link Link
 	switch {
-	case old.DeletesCredentials, old.Application != next.Application, otherAPI, otherAccess, old.Revoked && next.Revives,
-		bothKnown && !sameSource && old.Value != next.Value:
-		return Verdict{}
 	case named:
-		return Verdict{ByName, sameAPI}
+		link = ByName
 	case shareOne(old.Secrets, next.Secrets):
-		return Verdict{BySecret, sameAPI}
+		link = BySecret
 	case shareOne(old.FormerSecrets, next.Secrets), reverts:
-		return Verdict{ByFormerSecret, sameAPI}
+		link = ByFormerSecret
+	case otherValue:
 	case sameSource, bothOwn && bothKnown:
-		return Verdict{ByValue, sameAPI}
+		link = ByValue
 	case bothOwn && old.KeepsStatus && sameAPI:
-		return Verdict{ByApplication, sameAPI}
+		link = ByApplication
 	}
-	return Verdict{}
+	switch why := objection(old, next, otherAPI, otherValue); {
+	case link == None, link < ByFormerSecret && why != "":
+		// Two customers or APIs often share a Secret, so that alone makes no rename worth a mention.
+		return Verdict{}
+	case why != "":
+		return Verdict{Objection: why}
+	}
+	return Verdict{Link: link, SameAPI: sameAPI}
+}
+
+// objection returns what contradicts a link, or "".
+func objection(old, next Resource, otherAPI, otherValue bool) string {
+	switch {
+	case old.DeletesCredentials:
+		return "the deleted resource has the annotation delete-credentials"
+	case old.Application != next.Application:
+		return "it has another applicationId"
+	case otherAPI:
+		return "it is for another API"
+	case old.OfAccess && (old.Controller == "" || old.Controller != next.Controller):
+		// Deleting an access is how a team ends its token, also if the team applies the same manifest again.
+		return "the deleted resource belongs to another access"
+	case old.Revoked && next.Revives:
+		return "it would resume a revoked token without naming its subscription in crossplane.io/external-name"
+	case otherValue:
+		return "its Secret has another token or key"
+	}
+	return ""
 }
 
 // compareAPIs reports neither if the answer is unknown.

@@ -59,11 +59,9 @@ func (r *reader[T]) choose(ctx context.Context, candidates []T) (next T, v succe
 	if len(candidates) == 0 {
 		return next, v, nil
 	}
-	if r.was, err = r.describe(ctx, r.old, []string{connectionsecret.Name(r.old), connectionsecret.NameInSpec(r.old)}); err != nil {
+	if err = r.describeOld(ctx); err != nil {
 		return next, v, err
 	}
-	status := r.old.CredentialStatus()
-	r.was.FormerSecrets, r.was.EmptySecrets, r.was.FormerNames = status.FormerConnectionSecrets, status.EmptyConnectionSecrets, status.FormerNames
 	described := make([]succession.Resource, len(candidates))
 	for i, o := range candidates {
 		if described[i], err = r.describe(ctx, o, []string{connectionsecret.NameInSpec(o)}); err != nil {
@@ -97,6 +95,13 @@ func (r *reader[T]) choose(ctx context.Context, candidates []T) (next T, v succe
 		}
 		read[i] = true
 	}
+}
+
+func (r *reader[T]) describeOld(ctx context.Context) (err error) {
+	r.was, err = r.describe(ctx, r.old, []string{connectionsecret.Name(r.old), connectionsecret.NameInSpec(r.old)})
+	status := r.old.CredentialStatus()
+	r.was.FormerSecrets, r.was.EmptySecrets, r.was.FormerNames = status.FormerConnectionSecrets, status.EmptyConnectionSecrets, status.FormerNames
+	return err
 }
 
 // nextToRead returns a candidate that the same value would make a successor, or -1.
