@@ -40,7 +40,7 @@ type findings struct {
 	// partlyRefused is true for a write that happens, and still fails --fail-on refused: the resource is not Ready
 	// afterwards, or it is a product that its namespace takes along in spite of a Usage.
 	partlyRefused bool
-	// softDeleted is true for a delete that leaves the artifact at the gateway.
+	// softDeleted is true for a delete that leaves the object at the gateway.
 	softDeleted bool
 	// failed is true if an error kept the resource from being compared, and terminating if that error is its deletion.
 	failed, terminating bool

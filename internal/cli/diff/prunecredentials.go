@@ -43,6 +43,8 @@ const (
 	// Ended means that the value stops working, and a Secret keeps it. Lost means that none does.
 	Ended Fate = "ended"
 	Lost  Fate = "lost"
+	// Suspended means that the value stops working, and the gateway keeps it.
+	Suspended Fate = "suspended"
 )
 
 // noteCredentials says on the line of each pruned Subscription and ApiKey, and of the resource that takes its place,
@@ -131,6 +133,8 @@ func (d *deletions) noteFate(ctx context.Context, it, next *item, objectStays bo
 		}
 	case creates || rotates:
 		it.Credential, text = Replaced, " is replaced, so the callers need the new value of "+next.String()
+	case it.softDeleted:
+		it.Credential, text, next = Suspended, " stops working, and the gateway keeps it", nil
 	case value != "" && copyIn != "":
 		it.Credential, text, next = Ended, " ends, and Secret "+it.Namespace+"/"+copyIn+" keeps a copy", nil
 	default:

@@ -216,6 +216,11 @@ func (d *deletions) delete(ctx context.Context, it *item) error {
 	if d.stays[it] != "" {
 		return d.softDelete(ctx, it, d.stays[it])
 	}
+	if s := it.plan.Subscription; s != nil && s.LeftAs != "" {
+		it.softDeleted = true
+		it.note("it is soft-deleted, because the provider has never had its token: its subscription stays at the gateway as "+s.LeftAs, remedy.LeftSubscription(it.handle))
+		return nil
+	}
 	return d.hide(ctx, it)
 }
 

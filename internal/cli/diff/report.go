@@ -76,7 +76,8 @@ type Result struct {
 	Resumes bool `json:"resumes,omitempty"`
 	// Pruned is true for a resource that leaves the cluster, whatever happens at the gateway.
 	Pruned bool `json:"pruned,omitempty"`
-	// SoftDeleted is true for a delete that leaves the API at the gateway, undeployed, with its subscriptions and keys.
+	// SoftDeleted is true for a delete that leaves the object at the gateway: an undeployed API, a suspended subscription, or
+	// what only those use.
 	SoftDeleted bool `json:"softDeleted,omitempty"`
 	// Dependents are deleted by the gateway together with the resource's object.
 	Dependents []Dependent `json:"dependents,omitempty"`

@@ -118,8 +118,8 @@ type memory struct {
 	// successful create was sent, or zero once its API was deleted.
 	created    *gateway.Subscription
 	createSent time.Time
-	// deleted is true if the gateway acknowledged the delete of the owned subscription.
-	deleted bool
+	// deleted is true if the gateway acknowledged the delete of the owned subscription. left is true if that was a soft delete.
+	deleted, left bool
 
 	refusals refusalMemory
 	// hadSubscription is true once this process has seen the resource's subscription at the gateway. Until

@@ -41,7 +41,8 @@ type deletion struct {
 
 	// id names the owned subscription, a replacement's second subscription, or a pending create's result.
 	id string
-	// nearMiss is set only for the owned subscription.
+	// leavesAs and nearMiss are set only for the owned subscription. leavesAs is the result of statusToLeave.
+	leavesAs string
 	nearMiss successor.NearMiss
 }
 
@@ -84,7 +85,7 @@ func (e *external) observeDeleted(ctx context.Context, in spec.Inputs) (*observa
 	}
 	d := &deletion{Inputs: in, id: live.ID}
 	if in.Baseline != nil && live.ID == in.Baseline.ID {
-		d.nearMiss = e.rename.FindNearMiss(ctx, e.Kube, e.CR)
+		d.leavesAs, d.nearMiss = e.statusToLeave(ctx, in, live), e.rename.FindNearMiss(ctx, e.Kube, e.CR)
 	}
 	return &observation{exists: true, remove: d}, nil
 }
@@ -125,6 +126,9 @@ func (e *external) outlastEarlierCreate(ctx context.Context, d deletion) error {
 // findOwnedToDelete returns the recorded subscription, or nil if it is gone or another resource's.
 func (e *external) findOwnedToDelete(ctx context.Context, in spec.Inputs) (*gateway.Subscription, error) {
 	b := in.Baseline
+	if e.memory.left {
+		return e.findPendingToDelete(ctx, in)
+	}
 	if stored, err := record.ReadBaseline(e.CR); err == nil && stored != nil && stored.ID != b.ID {
 		// Repair the edited annotation first. After the delete, the subscription that it names could be deleted too.
 		if err := e.records.StoreBaseline(ctx, b); err != nil {

@@ -102,6 +102,7 @@ func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 	switch {
 	case o.remove != nil:
 		p.Steps = []writeplan.Step{{Action: writeplan.Delete, Reason: writeplan.ResourceDeleted, Notes: o.remove.nearMiss.Notes()}}
+		p.Subscription.LeftAs = o.remove.leavesAs
 	case o.create != nil && e.Policies.ShouldCreate():
 		a := o.create.Attempt
 		p.ID, p.Steps = a.RequestedID, []writeplan.Step{{Action: writeplan.Create, Reason: writeplan.Missing}}

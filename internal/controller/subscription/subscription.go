@@ -186,7 +186,7 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 	return err
 }
 
-// Delete deletes the subscription that Observe found.
+// Delete deletes the subscription that Observe found, or suspends and leaves it: see softdelete.go.
 func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalDelete, error) {
 	switch o := e.observation; {
 	case o.resend != nil:
@@ -202,7 +202,13 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 	if err := e.outlastEarlierCreate(ctx, *d); err != nil {
 		return managed.ExternalDelete{}, err
 	}
-	err := e.records.DeleteSubscription(ctx, d.id)
+	var err error
+	if d.leavesAs == "" {
+		err = e.records.DeleteSubscription(ctx, d.id)
+	} else {
+		err = e.softDelete(ctx, *d)
+		e.memory.left = err == nil
+	}
 	if err != nil && !gateway.IsNotFound(err) {
 		return managed.ExternalDelete{}, err
 	}

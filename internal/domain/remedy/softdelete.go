@@ -57,3 +57,10 @@ func SoftDeletedUsers(users []gateway.APIKeyParent) string {
 func OnSoftDeleted(api gateway.APIKeyParent) string {
 	return fmt.Sprintf("the %s of API %q was deleted, so the API is soft-deleted and its calls get 404; %s", api.Kind, api.Handle, RestoreSoftDeleted(api))
 }
+
+// LeftSubscription says how to get back, or delete, the subscription that a deleted Subscription has left.
+func LeftSubscription(id string) string {
+	return fmt.Sprintf("to bring it back, import it with the annotation crossplane.io/external-name: %s, and set spec.forProvider.status to ACTIVE; "+
+		`to delete it, import it with the annotation %s: "true" and delete that resource, or send DELETE /subscriptions/%s to the gateway's management API`,
+		id, v1alpha1.AnnotationDeleteCredentials, url.PathEscape(id))
+}

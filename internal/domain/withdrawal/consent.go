@@ -25,7 +25,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
-// DeletesCredentials reports whether the deletion of an artifact may destroy credentials that nobody can create again.
+// DeletesCredentials reports whether the deletion of an artifact or a Subscription may destroy credentials that nobody can create again.
 func DeletesCredentials(mg metav1.Object) bool {
 	return mg.GetAnnotations()[v1alpha1.AnnotationDeleteCredentials] == "true"
 }

@@ -178,6 +178,8 @@ type Subscription struct {
 	NewPlan string
 	// ActivatesFrom is the status of a subscription that becomes ACTIVE once its leaks are settled.
 	ActivatesFrom string
+	// LeftAs is the status with which a deleted Subscription leaves its subscription at the gateway.
+	LeftAs string
 
 	// The remaining fields are for a create.
 

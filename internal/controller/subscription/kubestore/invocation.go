@@ -92,7 +92,7 @@ func (w Writer) Invocation(ctx context.Context, handle string) translate.ServedI
 		return translate.ServedInvocation{}
 	}
 	l := &v1alpha1.RestApiList{}
-	if err := w.Kube.List(ctx, l, client.MatchingFields{indexHandle: handle}, client.UnsafeDisableDeepCopy); err != nil {
+	if err := w.Kube.List(ctx, l, WithHandle(handle), client.UnsafeDisableDeepCopy); err != nil {
 		// A failed read must not hold up a new token.
 		return translate.ServedInvocation{Invocation: *asked, PathUnproven: true, HeaderUnproven: true}
 	}
@@ -129,4 +129,9 @@ func (w Writer) addInvocation(ctx context.Context, was *corev1.Secret, details m
 	if !i.HeaderUnproven || !has(KeyHeader) {
 		details[KeyHeader] = []byte(i.Header)
 	}
+}
+
+// WithHandle selects the RestApis that have a handle, or ask for it.
+func WithHandle(handle string) client.MatchingFields {
+	return client.MatchingFields{indexHandle: handle}
 }

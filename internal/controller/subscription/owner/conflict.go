@@ -130,10 +130,10 @@ func (j *Judge) Conflict(a *record.Attempt) *rules.Problem {
 	}
 	if j.AdoptionPolicy() == v1alpha1.SubscriptionAdoptNever {
 		return rules.Problemf(v1alpha1.ReasonAdoptionRefused,
-			"the ID %q or the token is taken at the gateway, and spec.adoptionPolicy is %s; choose another spec.forProvider.externalRefId or another token, or allow adoption%s", a.RequestedID, j.CR.Spec.AdoptionPolicy, afterRebuild)
+			"the ID %q or the token is taken at the gateway, and spec.adoptionPolicy is %s; choose another spec.forProvider.externalRefId or another token, delete the subscription at the gateway if a deleted Subscription has left it, or allow adoption%s", a.RequestedID, j.CR.Spec.AdoptionPolicy, afterRebuild)
 	}
 	return rules.Problemf(v1alpha1.ReasonConflict,
-		"the ID %q or the token is taken at the gateway by a subscription that this Subscription cannot adopt; choose another spec.forProvider.externalRefId or another token, or import your own subscription by setting the annotation crossplane.io/external-name to its ID%s", a.RequestedID, afterRebuild)
+		"the ID %q or the token is taken at the gateway by a subscription that this Subscription cannot adopt; choose another spec.forProvider.externalRefId or another token, delete the subscription at the gateway if a deleted Subscription has left it, or import your own subscription by setting the annotation crossplane.io/external-name to its ID%s", a.RequestedID, afterRebuild)
 }
 
 // RefuseCandidates names the unowned subscriptions that may be this resource's, and says how to choose.

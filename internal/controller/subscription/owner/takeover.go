@@ -41,6 +41,7 @@ func (j *Judge) FindPredecessor(ctx context.Context, in spec.Inputs, listed []ga
 	p := predecessor{
 		Exclusive: j.Gateway.Exclusive(), Never: j.AdoptionPolicy() == v1alpha1.SubscriptionAdoptNever,
 		Secret: secret, OnlyTakesOver: spec.OnlyTakesOver(j.CR, j.Policies),
+		Activates: in.Baseline == nil && spec.Value(j.CR.Spec.ForProvider.Status) == gateway.SubscriptionActive,
 	}
 	if in.Baseline != nil {
 		p.Chosen = meta.GetExternalName(j.CR)
