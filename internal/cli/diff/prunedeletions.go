@@ -213,8 +213,13 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 
 // delete predicts the end of a deletion that nothing holds up.
 func (d *deletions) delete(ctx context.Context, it *item) error {
-	if d.stays[it] != "" {
-		return d.softDelete(ctx, it, d.stays[it])
+	switch why := d.stays[it]; {
+	case why != "" && gateway.Kind(it.Kind).IsRouted():
+		return d.softDelete(ctx, it, why)
+	case why != "":
+		it.softDeleted = true
+		it.note("it stays at the gateway, because " + why)
+		return nil
 	}
 	if s := it.plan.Subscription; s != nil && s.LeftAs != "" {
 		it.softDeleted = true
@@ -318,21 +323,21 @@ func (d *deletions) proceed(ctx context.Context) bool {
 		if !d.waits(it) {
 			continue
 		}
-		switch successor, forProxies := holders[it.object(it.Kind, it.handle)], d.whyProxiesKeep(ctx, it, holders); {
+		switch successor, forLeftovers := holders[it.object(it.Kind, it.handle)], d.whyLeftoversKeep(ctx, it, holders); {
 		case successor != it && successor.isDecided() && successor.plan.Has(writeplan.Adopt):
 			it.write, it.problem = Unchanged, ""
 			it.note("it is pruned, and its object passes to " + successor.String())
-		case d.successors[it] != nil, forProxies == "" && len(d.staying(it, holders)) > 0:
+		case d.successors[it] != nil, forLeftovers == "" && len(d.staying(it, holders)) > 0:
 			it.problem, it.partlyRefused = Refused, false
 			continue
-		case forProxies != "" && withdrawal.DeletesCredentials(it.mg):
+		case forLeftovers != "" && it.Kind == v1alpha1.LlmProviderKind && withdrawal.DeletesCredentials(it.mg):
 			// A soft delete would keep the keys that the user has asked to end. The LLM provider is undeployed while it
 			// waits, so --fail-on delete must fail too.
 			it.problem, it.partlyRefused = "", true
 			continue
 		default:
 			it.problem, it.partlyRefused = "", false
-			if d.stays[it] = cmp.Or(forProxies, d.stays[it]); d.stays[it] == "" {
+			if d.stays[it] = cmp.Or(forLeftovers, d.stays[it]); d.stays[it] == "" {
 				d.release(it)
 			}
 			if err := d.delete(ctx, it); err != nil {

@@ -21,7 +21,8 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
-	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
@@ -126,43 +127,62 @@ func (p *preview) showReturn(it *item) {
 	p.edits.add(it.collection(a.After.Kind), it.handle, edit{annotations: annotations})
 }
 
-// softDeletedUsers returns the soft-deleted artifacts that go on using a pruned resource's object, also through a subscription.
+// softDeletedUsers returns the soft-deleted artifacts that go on using a pruned resource's object.
 func (d *deletions) softDeletedUsers(ctx context.Context, it *item, holders map[gatewayObject]*item) (apis []gateway.APIKeyParent) {
 	// The item's connection has the lists from before the predicted writes.
 	if d.connect(ctx, it) != nil {
 		return nil
 	}
-	stays := func(user gatewayObject) bool { return holders[user] == nil || !holders[user].leaves(it) }
-	if it.Kind != v1alpha1.SubscriptionPlanKind {
-		for _, user := range d.users[it] {
-			if api := (gateway.APIKeyParent{Kind: gateway.Kind(user.kind), Handle: user.id}); api.Kind.HasCredentials() && stays(user) && it.connection.IsSoftDeleted(ctx, api, true) {
-				apis = append(apis, api)
-			}
-		}
-		return apis
-	}
-	for _, api := range it.connection.SoftDeleted(ctx, gateway.SubscribedKinds()...) {
-		listed, _ := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: api.APIName()}) // The list only improves a note.
-		if slices.ContainsFunc(listed, func(s gateway.Subscription) bool {
-			return s.SubscriptionPlanID == it.handle && stays(it.object(v1alpha1.SubscriptionKind, s.ID))
-		}) {
+	for _, user := range d.users[it] {
+		api, stays := gateway.APIKeyParent{Kind: gateway.Kind(user.kind), Handle: user.id}, holders[user] == nil || !holders[user].leaves(it)
+		if api.Kind.HasCredentials() && stays && it.connection.IsSoftDeleted(ctx, api, true) {
 			apis = append(apis, api)
 		}
 	}
 	return apis
 }
 
-// whyProxiesKeep returns the reason for which a pruned LLM provider stays, if only soft-deleted proxies use it. Otherwise it returns "".
-func (d *deletions) whyProxiesKeep(ctx context.Context, it *item, holders map[gatewayObject]*item) string {
-	if it.Kind != v1alpha1.LlmProviderKind {
-		return ""
-	}
+// whyLeftoversKeep returns the reason for which a pruned resource leaves its object at the gateway, if only leftovers use
+// that object. Otherwise it returns "".
+func (d *deletions) whyLeftoversKeep(ctx context.Context, it *item, holders map[gatewayObject]*item) string {
+	staying := d.staying(it, holders)
 	var names []string
-	for _, proxy := range d.softDeletedUsers(ctx, it, holders) {
-		names = append(names, fmt.Sprintf("%q", proxy.Handle))
+	for _, api := range d.softDeletedUsers(ctx, it, holders) {
+		names = append(names, fmt.Sprintf("%q", api.Handle))
 	}
-	if len(names) == 0 || len(names) < len(d.staying(it, holders)) {
+	switch {
+	case len(staying) == 0, len(names)+d.countLeftSubscriptions(ctx, it, holders) < len(staying):
 		return ""
+	case it.Kind == v1alpha1.LlmProviderKind:
+		return "the gateway cannot delete it while a soft-deleted LLM proxy uses it: " + firstOf(names)
+	case it.Kind == v1alpha1.RestApiKind:
+		return "a deletion would destroy what nobody can create again: " + firstOf(staying)
 	}
-	return "the gateway cannot delete it while a soft-deleted LLM proxy uses it: " + firstOf(names)
+	return remedy.UsedByLeftovers
+}
+
+// countLeftSubscriptions counts the subscriptions without a resource that use a pruned resource's object, if all are leftovers.
+func (d *deletions) countLeftSubscriptions(ctx context.Context, it *item, holders map[gatewayObject]*item) int {
+	if it.Kind != v1alpha1.SubscriptionPlanKind && it.Kind != v1alpha1.RestApiKind {
+		return 0
+	}
+	listed, _ := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{}) // After a failure, the deletion waits.
+	users := sets.New(d.users[it]...)
+	var unowned []gateway.Subscription
+	for _, s := range listed {
+		switch user := it.object(v1alpha1.SubscriptionKind, s.ID); {
+		case !users.Has(user):
+		case holders[user] == nil:
+			unowned = append(unowned, s)
+		case holders[user].softDeleted:
+			s.Status = gateway.SubscriptionInactive
+			unowned = append(unowned, s)
+		case holders[user].Pruned && holders[user].action() == Unchanged:
+			unowned = append(unowned, s) // Its resource orphans it.
+		}
+	}
+	if left, _ := irreplaceable.AreLeftovers(ctx, d.overlay, it.connection, unowned); !left {
+		return 0
+	}
+	return len(unowned)
 }

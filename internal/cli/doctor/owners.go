@@ -19,8 +19,10 @@ package doctor
 import (
 	"strings"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -38,13 +40,14 @@ func checkOwners(out findings, f *facts) {
 	softDeleted := f.SoftDeleted()
 	reportUnownedSubscriptions(out, f, softDeleted)
 	reportUnownedKeys(out, f, softDeleted)
+	reportUsedByLeftovers(out, f, softDeleted)
 }
 
 const manageOrDelete = "Unless another cluster or tool manages them, manage them here or delete them at the gateway."
 
 func reportUnownedSubscriptions(out findings, f *facts, softDeleted map[gateway.APIKeyParent]bool) {
 	var (
-		objects, restored       []Object
+		objects, restored, left []Object
 		forUnknown, forObserved string
 	)
 	replacedBy := lostImports(f.cluster)
@@ -64,12 +67,16 @@ func reportUnownedSubscriptions(out findings, f *facts, softDeleted map[gateway.
 			// export skips a subscription whose resource has another name than export would choose.
 			about = append(about, observedBy(observers))
 			forObserved = " Where a Subscription only observes, give it a spec.writeConnectionSecretToRef, and set spec.managementPolicies to ['*']."
+		case s.Status != gateway.SubscriptionActive:
+			group, about = &left, append(about, s.Status)
 		default:
 			forUnknown = " For those without a Subscription, kubectl apiplatform export --manage --take-over prints manifests."
 		}
 		*group = append(*group, Object{Kind: gateway.KindSubscription, Name: s.ID, Parent: s.Parent().Path(), Detail: strings.Join(about, ", ")})
 	}
 	out.group(Warning, "subscriptions that no Subscription in this cluster owns, so that none can revoke them", manageOrDelete+forUnknown+forObserved, objects)
+	out.group(Note, "suspended or revoked subscriptions that no Subscription in this cluster owns, such as a deleted import leaves",
+		"ID stands for a subscription's ID. "+sentence(remedy.LeftSubscription("ID")), left)
 	out.group(Warning, "imported subscriptions that are back after a restore of the gateway, and may have the only copy of their customer's token",
 		"To keep that token, follow \"Return to an imported subscription\" in docs/backup.md. Delete it at the gateway only once its customer has the new token, or if its own token was rotated or has leaked.", restored)
 }
@@ -78,11 +85,10 @@ func reportUnownedSubscriptions(out findings, f *facts, softDeleted map[gateway.
 func lostImports(c *inventory.Cluster) map[string]*inventory.Resource {
 	byID := map[string]*inventory.Resource{}
 	for _, r := range c.Resources {
-		if r.Kind != gateway.KindSubscription {
-			continue
-		}
-		if b, _ := record.ReadBaseline(r.Managed); b.LostImport() != "" {
-			byID[b.LostImport()] = r
+		if s, ok := r.Managed.(*v1alpha1.Subscription); ok {
+			if id := record.OfSubscription(s).LostImport(); id != "" {
+				byID[id] = r
+			}
 		}
 	}
 	return byID

@@ -143,6 +143,10 @@ func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Even
 	if err != nil || blocked == "" {
 		return nil, err
 	}
+	// After a failed list, the deletion waits and asks again.
+	if documents, err := a.Gateway.ListDocuments(ctx); err == nil && translate.OnlySoftDeletedNeed(gateway.KindLLMProviderTemplate, observed.Metadata.Name, documents) {
+		return nil, lifecycle.ErrUsedByLeftovers
+	}
 	// Poll, because no watch event reports the deletion of a user that has no managed resource.
 	return nil, scheduling.RetryAfter(lifecycle.InUse(errors.New(blocked)), a.Options.PollInterval)
 }

@@ -45,6 +45,11 @@ func (a adapter) CheckUnused(ctx context.Context, mg *v1alpha1.RestApi, observed
 		return lifecycle.InUse(fmt.Errorf("the API's deletion waits until the provider can list its subscriptions and keys: %w; %s", err, wayOut))
 	case users.IsEmpty():
 		return nil
+	case len(users.Keys) == 0:
+		// After a failed list, the deletion waits and asks again.
+		if left, _ := irreplaceable.AreLeftovers(ctx, a.Kube, a.Gateway, users.Subscriptions); left {
+			return lifecycle.Keep(fmt.Errorf("a deletion would destroy %s that nobody can create again", users))
+		}
 	}
 	// Poll, because no watch event reports the deletion of a subscription or key that has no managed resource.
 	return scheduling.RetryAfter(lifecycle.InUse(fmt.Errorf("the API's deletion waits while the gateway has %s for it; %s", users, wayOut)), a.Options.PollInterval)

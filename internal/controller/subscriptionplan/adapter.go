@@ -25,11 +25,11 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/irreplaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 )
 
@@ -186,41 +186,26 @@ func (a adapter) Delete(ctx context.Context, observed *gateway.SubscriptionPlan)
 		return err
 	}
 	// A legacy gateway answers any database failure like a plan in use, so count the subscriptions to be sure.
-	n, listErr := a.countSubscriptions(ctx, observed)
-	if listErr != nil || n == 0 {
+	users, listErr := a.subscriptionsOf(ctx, observed)
+	if listErr != nil || len(users) == 0 {
 		return cmp.Or(listErr, err)
+	}
+	// After a failed list, the deletion waits and asks again.
+	if left, _ := irreplaceable.AreLeftovers(ctx, a.Kube, a.Gateway, users); left {
+		return lifecycle.ErrUsedByLeftovers
 	}
 	// Kubernetes cannot clear a deletion timestamp, and applying the manifest again changes nothing that the provider
 	// could see. So after a revert in Git, only a person can say that this resource is to go without its plan.
-	return lifecycle.InUse(errors.Errorf("the plan is in use by %s and is deleted once they are gone or have another plan, even if its manifest is applied again; %s%s",
-		conditions.Count(n, "subscription"), a.Reader.KeepDeletedPlan(a.Read.Subscriber.Name), remedy.SoftDeletedUsers(a.softDeletedUsers(ctx, observed))))
-}
-
-// softDeletedUsers returns the soft-deleted APIs with a subscription to a plan. They only improve a message, so a
-// failed list does not matter.
-func (a adapter) softDeletedUsers(ctx context.Context, observed *gateway.SubscriptionPlan) (users []gateway.APIKeyParent) {
-	for _, api := range a.Gateway.SoftDeleted(ctx, gateway.SubscribedKinds()...) {
-		// A subscription has only the internal ID of its API, so each API needs its own list.
-		listed, _ := a.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: api.APIName()})
-		if slices.ContainsFunc(listed, func(s gateway.Subscription) bool { return s.SubscriptionPlanID == observed.ID }) {
-			users = append(users, api)
-		}
-	}
-	return users
+	return lifecycle.InUse(errors.Errorf("the plan is in use by %s and is deleted once they are gone or have another plan, even if its manifest is applied again; %s",
+		conditions.Count(len(users), "subscription"), a.Reader.KeepDeletedPlan(a.Read.Subscriber.Name)))
 }
 
 func (a adapter) InUse(ctx context.Context, observed *gateway.SubscriptionPlan) (bool, error) {
-	n, err := a.countSubscriptions(ctx, observed)
-	return n > 0, err
+	users, err := a.subscriptionsOf(ctx, observed)
+	return len(users) > 0, err
 }
 
-func (a adapter) countSubscriptions(ctx context.Context, observed *gateway.SubscriptionPlan) (int, error) {
+func (a adapter) subscriptionsOf(ctx context.Context, observed *gateway.SubscriptionPlan) ([]gateway.Subscription, error) {
 	listed, err := a.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{})
-	n := 0
-	for _, s := range listed {
-		if s.SubscriptionPlanID == observed.ID {
-			n++
-		}
-	}
-	return n, err
+	return slices.DeleteFunc(listed, func(s gateway.Subscription) bool { return s.SubscriptionPlanID != observed.ID }), err
 }

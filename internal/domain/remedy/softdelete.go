@@ -64,3 +64,7 @@ func LeftSubscription(id string) string {
 		`to delete it, import it with the annotation %s: "true" and delete that resource, or send DELETE /subscriptions/%s to the gateway's management API`,
 		id, v1alpha1.AnnotationDeleteCredentials, url.PathEscape(id))
 }
+
+// UsedByLeftovers says why a plan, template or secret stays at the gateway, and how to get it back or delete it.
+const UsedByLeftovers = "only soft-deleted APIs or suspended subscriptions without a resource use it; to manage it again, apply its manifest, " +
+	"which for a plan needs spec.adoptionPolicy: IfUnique; kubectl apiplatform doctor says how to delete it"

@@ -67,3 +67,15 @@ func SoftDeletedSecretUsers(handle string, documents []gateway.Document) (found 
 	}
 	return found
 }
+
+// OnlySoftDeletedNeed reports whether a template or secret is in use, and only by soft-deleted artifacts.
+func OnlySoftDeletedNeed(kind gateway.Kind, handle string, documents []gateway.Document) (used bool) {
+	for _, d := range documents {
+		if Needs(kind)(d, handle) {
+			if used = hasSoftDeleteMark(d.Metadata); !used {
+				return false
+			}
+		}
+	}
+	return used
+}

@@ -42,6 +42,10 @@ import (
 func (e *external[M, O, D]) Delete(ctx context.Context, mg M) (managed.ExternalDelete, error) {
 	err := e.delete(ctx, mg, e.next)
 	switch wait := (inUseError{}); {
+	case errors.Is(err, ErrUsedByLeftovers):
+		e.Recorder.Event(mg, event.Warning("SoftDeleted", fmt.Errorf("the %s %q stays at the gateway, because %s", e.def.Noun, e.next.key, remedy.UsedByLeftovers)))
+		scheduling.Deleted(ctx)
+		err = nil
 	case !errors.As(err, &wait):
 	case wait.offline:
 		// The spec is not applied, because it would deploy the artifact again. Withdraw follows.
@@ -72,6 +76,10 @@ func (e *external[M, O, D]) awaitUsers(ctx context.Context, mg M, wait error) {
 	}
 	conditions.Set(mg, conditions.NotApplied(xpv2.ReasonDeleting, message))
 }
+
+// ErrUsedByLeftovers has a deleted resource go without its object. Its users are soft-deleted APIs and their like, which may
+// come back. A wait for them would never end, and would keep the namespace Terminating.
+var ErrUsedByLeftovers = errors.New("only leftovers use the object")
 
 type inUseError struct {
 	error
