@@ -81,6 +81,9 @@ const AnnotationOwner = "apiplatform.crossplane.io/owner"
 // provider has left that API there for its subscriptions and keys, after the deletion of its managed resource.
 const AnnotationSoftDeleted = "apiplatform.crossplane.io/soft-deleted"
 
+// AnnotationFormerAddress has the hosts and the context that the resource of a soft-deleted API asked for.
+const AnnotationFormerAddress = "apiplatform.crossplane.io/former-address"
+
 // AnnotationInputs is an annotation on an API, MCP proxy, LLM provider or LLM proxy at the
 // gateway. It names the secrets and other objects that it was built from, with their versions.
 const AnnotationInputs = "apiplatform.crossplane.io/inputs"

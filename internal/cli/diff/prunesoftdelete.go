@@ -103,7 +103,7 @@ func (d *deletions) softDelete(ctx context.Context, it *item, why string) error 
 		host = translate.NewPrivateHost()
 	}
 	owner := record.Owner{Cluster: d.options.ClusterID, Namespace: it.Namespace, Name: it.Name}
-	marked := translate.MarkSoftDeleted(gateway.RestAPI{Metadata: artifact.Metadata}, owner.String()) // All kinds have the same metadata.
+	marked := translate.MarkSoftDeleted(gateway.RestAPI{Metadata: artifact.Metadata}, translate.SoftDeletion{Owner: owner.String(), Address: translate.AddressInSpec(it.mg)}) // All kinds have the same metadata.
 	after := gateway.AnyArtifact{Metadata: marked.Metadata, Spec: gateway.Undeployed(artifact.Spec, host)}
 	d.edits.add(it.collection(api.Kind), api.Handle, edit{annotations: after.Metadata.Annotations, undeployed: after.Spec})
 	if routed := after.Routed(); it.site.routes != nil {

@@ -59,6 +59,7 @@ func artifacts[S gateway.ArtifactSpec[S]](e *exporter, build func(*draft, *gatew
 			delete(a.Metadata.Annotations, v1alpha1.AnnotationOwner)
 			// The mark of a soft delete outlasts a deployment by hand.
 			delete(a.Metadata.Annotations, v1alpha1.AnnotationSoftDeleted)
+			delete(a.Metadata.Annotations, v1alpha1.AnnotationFormerAddress)
 			d.lacks(a.Unknown)
 			if translate.IsPrivateHost(a.Spec.Summary().Vhost) {
 				d.needf("the provider has moved the object to a host that no caller can reach; put its real host into the manifest, or remove the host")

@@ -81,6 +81,7 @@ func apiOf(observed *connection.ObservedRestAPI) *gateway.RestAPI {
 
 func (adapter) Identify(observed *connection.ObservedRestAPI) lifecycle.Identity {
 	id := lifecycle.Identity{ID: observed.Metadata.Name, Owner: observed.Metadata.Annotations[v1alpha1.AnnotationOwner], SoftDeleted: translate.IsSoftDeletedArtifact(&observed.RestAPI)}
+	id.FormerAddress = translate.FormerAddress(&observed.RestAPI)
 	if s := observed.Status; s != nil {
 		id.CreatedAt, id.UpdatedAt = s.CreatedAt, s.UpdatedAt
 	}

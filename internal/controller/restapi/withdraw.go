@@ -72,8 +72,8 @@ func (a adapter) Undeploy(observed *connection.ObservedRestAPI) *lifecycle.Withd
 	return artifact.Undeploy(a.Env, apiOf(observed), a.putWithdrawal)
 }
 
-func (a adapter) SoftDelete(observed *connection.ObservedRestAPI, owner string) *lifecycle.Withdrawal[connection.ObservedRestAPI] {
-	return artifact.Undeploy(a.Env, translate.MarkSoftDeleted(observed.RestAPI, owner), a.putWithdrawal)
+func (a adapter) SoftDelete(observed *connection.ObservedRestAPI, by translate.SoftDeletion) *lifecycle.Withdrawal[connection.ObservedRestAPI] {
+	return artifact.Undeploy(a.Env, translate.MarkSoftDeleted(observed.RestAPI, by), a.putWithdrawal)
 }
 
 // putWithdrawal sends a body that takes no other object's route. The route guard is left out, so that it goes on

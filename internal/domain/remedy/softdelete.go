@@ -68,3 +68,9 @@ func LeftSubscription(id string) string {
 // UsedByLeftovers says why a plan, template or secret stays at the gateway, and how to get it back or delete it.
 const UsedByLeftovers = "only soft-deleted APIs or suspended subscriptions without a resource use it; to manage it again, apply its manifest, " +
 	"which for a plan needs spec.adoptionPolicy: IfUnique; kubectl apiplatform doctor says how to delete it"
+
+// SoftDeletedElsewhere has both ways on for a new API that would get the customers of a soft-deleted API at another URL.
+func (r Reader) SoftDeletedElsewhere(api gateway.APIKeyParent) string {
+	return fmt.Sprintf("to let those tokens and keys open this API, set %s to Takeover; to begin without them, send DELETE /%s/%s to the gateway's management API",
+		r.adoptionField(), api.Kind.Path(), url.PathEscape(api.Handle))
+}

@@ -88,7 +88,7 @@ func DescribeLLMProviderTemplate(desired gateway.LLMProviderTemplateWrite, obser
 func describeChanges(changes []Change) (w writeplan.Write) {
 	for _, c := range changes {
 		switch c.Path {
-		case join("metadata.annotations", v1alpha1.AnnotationOwner):
+		case join("metadata.annotations", v1alpha1.AnnotationOwner), join("metadata.annotations", v1alpha1.AnnotationFormerAddress):
 		case join("metadata.annotations", v1alpha1.AnnotationSoftDeleted):
 			w.Notes = append(w.Notes, "it was soft-deleted, and comes back with the subscriptions and keys that it still has")
 		case FieldsAnnotationPath:

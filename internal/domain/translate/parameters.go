@@ -39,7 +39,7 @@ func parameters[P any, S gateway.ArtifactSpec[S]](spec S) (p P, _ error) {
 // userAnnotations returns the annotations that a spec may set.
 func userAnnotations(m gateway.Metadata) map[string]string {
 	annotations := maps.Clone(m.Annotations)
-	for _, key := range []string{v1alpha1.AnnotationOwner, v1alpha1.AnnotationSoftDeleted, v1alpha1.AnnotationInputs, v1alpha1.AnnotationFields, annotationArtifactID} {
+	for _, key := range []string{v1alpha1.AnnotationOwner, v1alpha1.AnnotationSoftDeleted, v1alpha1.AnnotationFormerAddress, v1alpha1.AnnotationInputs, v1alpha1.AnnotationFields, annotationArtifactID} {
 		delete(annotations, key)
 	}
 	return annotations

@@ -115,6 +115,7 @@ func (a Adapter[M, P, S]) Get(ctx context.Context, read connection.ReadOptions, 
 // Identify implements lifecycle.Adapter.
 func (Adapter[M, P, S]) Identify(observed *gateway.Artifact[S]) lifecycle.Identity {
 	id := lifecycle.Identity{ID: observed.Metadata.Name, Owner: observed.Metadata.Annotations[v1alpha1.AnnotationOwner], SoftDeleted: translate.IsSoftDeletedArtifact(observed)}
+	id.FormerAddress = translate.FormerAddress(observed)
 	if s := observed.Status; s != nil {
 		id.CreatedAt, id.UpdatedAt = s.CreatedAt, s.UpdatedAt
 	}

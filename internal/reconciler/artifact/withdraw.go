@@ -51,8 +51,8 @@ func (a Adapter[M, P, S]) Undeploy(observed *gateway.Artifact[S]) *lifecycle.Wit
 }
 
 // SoftDelete implements lifecycle.Withdrawer.
-func (a Adapter[M, P, S]) SoftDelete(observed *gateway.Artifact[S], owner string) *lifecycle.Withdrawal[gateway.Artifact[S]] {
-	return a.Undeploy(translate.MarkSoftDeleted(*observed, owner))
+func (a Adapter[M, P, S]) SoftDelete(observed *gateway.Artifact[S], by translate.SoftDeletion) *lifecycle.Withdrawal[gateway.Artifact[S]] {
+	return a.Undeploy(translate.MarkSoftDeleted(*observed, by))
 }
 
 // IsUndeployed reports whether an artifact that the spec undeploys is known to be undeployed.

@@ -26,6 +26,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -141,6 +142,8 @@ type Identity struct {
 
 	// SoftDeleted is true for an artifact that its deleted owner has left at the gateway.
 	SoftDeleted bool
+	// FormerAddress has the hosts and the context of such an artifact.
+	FormerAddress string
 
 	CreatedAt, UpdatedAt time.Time
 }
@@ -197,8 +200,8 @@ type Withdrawer[M resource.ModernManaged, O any] interface {
 	// Undeploy returns the withdrawal that ends all calls, whatever the spec says.
 	Undeploy(observed *O) *Withdrawal[O]
 
-	// SoftDelete is Undeploy, and also marks the object as soft-deleted by an owner.
-	SoftDelete(observed *O, owner string) *Withdrawal[O]
+	// SoftDelete is Undeploy, and also marks the object as soft-deleted.
+	SoftDelete(observed *O, by translate.SoftDeletion) *Withdrawal[O]
 }
 
 // A Withdrawal is an update that ends access, and otherwise repeats the object that the gateway has.

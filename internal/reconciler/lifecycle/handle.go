@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
@@ -150,7 +151,9 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 			recorded = o.baseline.Owner
 		}
 		f.present, f.ownedBy = true, classify(o.identity.Owner, s.OwnerOf(mg), recorded)
-		f.softDeleted = s.isSoftDeletedHere(o.identity)
+		if f.softDeleted = s.isSoftDeletedHere(o.identity); f.softDeleted && !translate.IsAt(addressInSpec(mg), o.identity.FormerAddress) {
+			f.servedAt = o.identity.FormerAddress
+		}
 		f.otherCluster = s.OtherCluster(o.identity.Owner)
 		f.sameCreation = s.def.Status(mg).CreationStamp == nil || o.identity.CreatedAt.IsZero() || s.isOriginal(mg, o)
 		f.sameGateway = f.sameGateway || seen

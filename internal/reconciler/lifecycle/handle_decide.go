@@ -68,6 +68,8 @@ type handleFacts struct {
 	succeeds bool
 	// softDeleted is true if a resource of the same cluster and namespace has soft-deleted the object.
 	softDeleted bool
+	// servedAt is the former address of that object, if the spec has another.
+	servedAt string
 	// sameCreation is false if the creation time shows that the object was replaced.
 	sameCreation bool
 
@@ -97,6 +99,9 @@ func (f handleFacts) decidePresent() decision {
 	owned := f.recorded != "" && f.sameGateway
 	returns := f.softDeleted && (f.ownedBy == self || !f.rival && !f.elsewhere())
 	switch {
+	case returns && f.servedAt != "" && f.recorded == "" && !f.takeover:
+		// The former customers' tokens and keys would open an API that only has the same name.
+		return refusal(v1alpha1.ReasonConflict, f.softDeletedElsewhere(f.handle, f.servedAt))
 	case returns && f.mayNotUpdate && f.mayCreate:
 		// The update that deploys the object again takes the place of a create.
 		return decision{action: adopt}

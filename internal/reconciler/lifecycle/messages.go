@@ -19,9 +19,11 @@ package lifecycle
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -88,6 +90,11 @@ func (w words) handleTaken(handle string) string {
 		return fmt.Sprintf("the handle %q is taken at the gateway by the cluster %.80q; %s", handle, w.otherCluster, w.reader.OwnedByCluster(w.noun))
 	}
 	return fmt.Sprintf("the handle %q is taken at the gateway%s; %s", handle, w.byHolder(), cmp.Or(w.productRemedy, w.reader.HandleTaken(w.noun, w.kind, w.holder != "")))
+}
+
+func (w words) softDeletedElsewhere(handle, address string) string {
+	return fmt.Sprintf("the gateway has the soft-deleted %s %q, whose tokens and keys were issued for %q, and this spec has another context or other hosts; %s",
+		w.noun, handle, strings.TrimPrefix(address, "*"), w.reader.SoftDeletedElsewhere(gateway.APIKeyParent{Kind: gateway.Kind(w.kind), Handle: handle}))
 }
 
 func (w words) takeoverNeedsUpdate(handle string) string {

@@ -23,9 +23,12 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
@@ -117,7 +120,7 @@ func (e *external[M, O, D]) softDelete(ctx context.Context, mg M, keep keepError
 	// The update is sent even if a read shows its result, because only its response proves the undeploy: see
 	// UndeployIsUnanswered.
 	sent, err := e.sendUndeploy(ctx, mg, func(w Withdrawer[M, O], observed *O) *Withdrawal[O] {
-		return w.SoftDelete(observed, e.OwnerOf(mg).String())
+		return w.SoftDelete(observed, translate.SoftDeletion{Owner: e.OwnerOf(mg).String(), Address: addressInSpec(mg)})
 	})
 	if err != nil {
 		conditions.Set(mg, conditions.NotApplied(xpv2.ReasonDeleting, err.Error()))
@@ -130,4 +133,9 @@ func (e *external[M, O, D]) softDelete(ctx context.Context, mg M, keep keepError
 		e.def.Noun, api.Handle, keep.error, remedy.RestoreSoftDeleted(api), remedy.DeleteSoftDeleted(api))))
 	scheduling.Deleted(ctx)
 	return nil
+}
+
+func addressInSpec(mg resource.ModernManaged) string {
+	api, _ := mg.(v1alpha1.Managed)
+	return translate.AddressInSpec(api)
 }
