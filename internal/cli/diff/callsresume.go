@@ -20,6 +20,7 @@ import (
 	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -34,6 +35,9 @@ func (f *findings) resume(what string) {
 // controller's plan, so it also finds a revocation at the gateway that no resource shows, as after a restore.
 func (p *preview) noteResumption(it *item) {
 	switch routes := it.routes(); {
+	case it.resumesCredential() && p.isDeletedWithAPI(it):
+		it.note("its token or key is deleted with its API and created again, so calls fail for some seconds; " +
+			"to avoid that, give the API's new manifest the annotation crossplane.io/external-name: " + parentInStatus(it.stored).Handle)
 	case it.resumesCredential():
 		it.resume("the gateway refuses this token or key now, and accepts it afterwards")
 	case routes == nil || !routes.After.Deployed:
@@ -44,6 +48,16 @@ func (p *preview) noteResumption(it *item) {
 	case !routes.Before.Deployed:
 		it.resume("it is deployed again, so the credentials of its callers work again")
 	}
+}
+
+// isDeletedWithAPI reports whether a token or key works now, and is missing only because this change deletes its API.
+func (p *preview) isDeletedWithAPI(it *item) bool {
+	if it.stored == nil || !p.deleted.Has(it.name()) || !isActive(it.stored) || p.endOf(it.stored) != "" {
+		return false
+	}
+	api := parentInStatus(it.stored)
+	spec := it.site.specsBefore[routing.ID{Kind: api.Kind, Handle: api.Handle}]
+	return spec != nil && spec.Summary().DeploymentState != gateway.StateUndeployed
 }
 
 func (it *item) resumesCredential() bool {

@@ -20,6 +20,8 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 )
 
@@ -41,4 +43,15 @@ func argoCDHazards(doc *input.Document) (warnings []string) {
 		warnings = append(warnings, waveOfArgoCD)
 	}
 	return warnings
+}
+
+const prunesFirst = "Argo CD prunes it before it creates %s, so nothing is handed over; to keep the object and its tokens or keys, " +
+	"add the new manifest in one commit, and remove the old one in the next"
+
+// isPrunedFirst reports whether Argo CD tracks a stored resource. It prunes before it applies, unless PruneLast says otherwise.
+func isPrunedFirst(o metav1.Object) bool {
+	annotations := o.GetAnnotations()
+	tracked := annotations["argocd.argoproj.io/tracking-id"] != "" ||
+		slices.ContainsFunc(o.GetManagedFields(), func(f metav1.ManagedFieldsEntry) bool { return f.Manager == "argocd-controller" })
+	return tracked && metav1.GetControllerOf(o) == nil && !strings.Contains(annotations["argocd.argoproj.io/sync-options"], "PruneLast=true")
 }

@@ -18,6 +18,7 @@ package diff
 
 import (
 	"context"
+	"fmt"
 	"reflect"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -49,6 +50,10 @@ func (d *deletions) handOver(ctx context.Context, it *item) (bool, error) {
 	h, err := it.controller.Handover(ctx, d.overlay, deleted)
 	if err != nil || h == nil {
 		return false, err
+	}
+	if next := d.byName[managedName(it.Kind, h.To)]; next != nil && next.stored == nil && isPrunedFirst(it.mg) {
+		it.note(fmt.Sprintf(prunesFirst, next))
+		return false, nil
 	}
 	d.apply(it, h)
 	return h.Object, nil

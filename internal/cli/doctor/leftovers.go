@@ -51,7 +51,7 @@ func reportUsedByLeftovers(out findings, f *facts, softDeleted map[gateway.APIKe
 	}
 	for _, s := range f.secrets {
 		_, owner := translate.SplitSecretDescription(s.Description)
-		add(gateway.KindSecret, s.Name, owner)
+		add(gateway.KindManagedSecret, s.Name, owner)
 	}
 	out.group(Note, "plans, templates and secrets without a resource, which only soft-deleted APIs or suspended subscriptions use",
 		"To manage one again, apply its manifest; a plan needs spec.adoptionPolicy: IfUnique. To delete one, first delete what uses it, "+

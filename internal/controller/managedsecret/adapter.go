@@ -152,7 +152,7 @@ func (a *adapter) CheckDelete(ctx context.Context, observed *object) (*event.Eve
 	if err != nil {
 		return nil, err
 	}
-	if translate.OnlySoftDeletedNeed(gateway.KindSecret, observed.Name, documents) {
+	if translate.OnlySoftDeletedNeed(gateway.KindManagedSecret, observed.Name, documents) {
 		return nil, lifecycle.ErrUsedByLeftovers
 	}
 	a.removal, err = gatewaysecrets.DecideRemoval(observed.Name, documents, true)
