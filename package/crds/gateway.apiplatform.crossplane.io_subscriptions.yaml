@@ -732,6 +732,11 @@ spec:
                     format: date-time
                     type: string
                 type: object
+              baseline:
+                description: Copy of the baseline annotation, for the provider's own
+                  use. It restores the annotation after kubectl replace, and passes
+                  to the successor in a rename.
+                type: string
               conditions:
                 description: Conditions of the resource.
                 items:
@@ -1165,8 +1170,9 @@ spec:
             value, the same Secrets and no external-name, and then delete this one.
             That ends the token, unless you supply it yourself'
           reason: FieldValueForbidden
-          rule: '!oldSelf.?status.deployed.orValue(false) || (self.spec.forProvider.?apiKind.orValue('''')
-            == ''Mcp'') == (oldSelf.spec.forProvider.?apiKind.orValue('''') == ''Mcp'')'
+          rule: '!oldSelf.?status.deployed.orValue(false) || (self.spec.forProvider.?apiKind.orValue(''RestApi'')
+            == ''Mcp'') == (oldSelf.spec.forProvider.?apiKind.orValue(''RestApi'')
+            == ''Mcp'')'
         - fieldPath: .spec.forProvider.applicationId
           message: 'applicationId cannot be changed once the subscription exists at
             the gateway; rename the Subscription: apply a copy with a new name, the

@@ -297,7 +297,8 @@ spec:
                               version:
                                 description: Major version of the policy, for example
                                   v1. If unset, the gateway uses the latest version
-                                  in its image.
+                                  in its image. For subscription-validation, the provider
+                                  then sends v1, or v2 if a limiter follows it.
                                 maxLength: 64
                                 pattern: ^v\d+$
                                 type: string
@@ -364,7 +365,9 @@ spec:
                                     version:
                                       description: Major version of the policy, for
                                         example v1. If unset, the gateway uses the
-                                        latest version in its image.
+                                        latest version in its image. For subscription-validation,
+                                        the provider then sends v1, or v2 if a limiter
+                                        follows it.
                                       maxLength: 64
                                       pattern: ^v\d+$
                                       type: string
@@ -521,7 +524,9 @@ spec:
                                     version:
                                       description: Major version of the policy, for
                                         example v1. If unset, the gateway uses the
-                                        latest version in its image.
+                                        latest version in its image. For subscription-validation,
+                                        the provider then sends v1, or v2 if a limiter
+                                        follows it.
                                       maxLength: 64
                                       pattern: ^v\d+$
                                       type: string
@@ -601,7 +606,8 @@ spec:
                               version:
                                 description: Major version of the policy, for example
                                   v1. If unset, the gateway uses the latest version
-                                  in its image.
+                                  in its image. For subscription-validation, the provider
+                                  then sends v1, or v2 if a limiter follows it.
                                 maxLength: 64
                                 pattern: ^v\d+$
                                 type: string

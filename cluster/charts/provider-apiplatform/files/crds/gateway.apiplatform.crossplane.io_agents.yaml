@@ -200,7 +200,9 @@ spec:
                                     version:
                                       description: Major version of the policy, for
                                         example v1. If unset, the gateway uses the
-                                        latest version in its image.
+                                        latest version in its image. For subscription-validation,
+                                        the provider then sends v1, or v2 if a limiter
+                                        follows it.
                                       maxLength: 64
                                       pattern: ^v\d+$
                                       type: string
@@ -263,7 +265,9 @@ spec:
                                     version:
                                       description: Major version of the policy, for
                                         example v1. If unset, the gateway uses the
-                                        latest version in its image.
+                                        latest version in its image. For subscription-validation,
+                                        the provider then sends v1, or v2 if a limiter
+                                        follows it.
                                       maxLength: 64
                                       pattern: ^v\d+$
                                       type: string
@@ -339,7 +343,9 @@ spec:
                                 version:
                                   description: Major version of the policy, for example
                                     v1. If unset, the gateway uses the latest version
-                                    in its image.
+                                    in its image. For subscription-validation, the
+                                    provider then sends v1, or v2 if a limiter follows
+                                    it.
                                   maxLength: 64
                                   pattern: ^v\d+$
                                   type: string
@@ -398,7 +404,9 @@ spec:
                                       version:
                                         description: Major version of the policy,
                                           for example v1. If unset, the gateway uses
-                                          the latest version in its image.
+                                          the latest version in its image. For subscription-validation,
+                                          the provider then sends v1, or v2 if a limiter
+                                          follows it.
                                         maxLength: 64
                                         pattern: ^v\d+$
                                         type: string
@@ -463,7 +471,9 @@ spec:
                                       version:
                                         description: Major version of the policy,
                                           for example v1. If unset, the gateway uses
-                                          the latest version in its image.
+                                          the latest version in its image. For subscription-validation,
+                                          the provider then sends v1, or v2 if a limiter
+                                          follows it.
                                         maxLength: 64
                                         pattern: ^v\d+$
                                         type: string
@@ -540,7 +550,9 @@ spec:
                                 version:
                                   description: Major version of the policy, for example
                                     v1. If unset, the gateway uses the latest version
-                                    in its image.
+                                    in its image. For subscription-validation, the
+                                    provider then sends v1, or v2 if a limiter follows
+                                    it.
                                   maxLength: 64
                                   pattern: ^v\d+$
                                   type: string

@@ -198,6 +198,8 @@ spec:
                         version:
                           description: Major version of the policy, for example v1.
                             If unset, the gateway uses the latest version in its image.
+                            For subscription-validation, the provider then sends v1,
+                            or v2 if a limiter follows it.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -259,7 +261,8 @@ spec:
                               version:
                                 description: Major version of the policy, for example
                                   v1. If unset, the gateway uses the latest version
-                                  in its image.
+                                  in its image. For subscription-validation, the provider
+                                  then sends v1, or v2 if a limiter follows it.
                                 maxLength: 64
                                 pattern: ^v\d+$
                                 type: string
@@ -410,7 +413,8 @@ spec:
                               version:
                                 description: Major version of the policy, for example
                                   v1. If unset, the gateway uses the latest version
-                                  in its image.
+                                  in its image. For subscription-validation, the provider
+                                  then sends v1, or v2 if a limiter follows it.
                                 maxLength: 64
                                 pattern: ^v\d+$
                                 type: string
@@ -488,6 +492,8 @@ spec:
                         version:
                           description: Major version of the policy, for example v1.
                             If unset, the gateway uses the latest version in its image.
+                            For subscription-validation, the provider then sends v1,
+                            or v2 if a limiter follows it.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
