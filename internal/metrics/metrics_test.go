@@ -55,7 +55,11 @@ func (g counting) Enter(_ context.Context, c gateway.Call) (func(gateway.Outcome
 }
 
 func answer(status int, body string) http.HandlerFunc {
-	return func(w http.ResponseWriter, _ *http.Request) {
+	return func(w http.ResponseWriter, r *http.Request) {
+		if strings.HasSuffix(r.URL.Path, "/health") {
+			http.NotFound(w, r) // As before gateway 2.0.0-alpha, so that a create is one call.
+			return
+		}
 		w.WriteHeader(status)
 		_, _ = io.WriteString(w, body)
 	}

@@ -41,7 +41,8 @@ limitations under the License.
 // The lives in reverts_test.go are those of a whole repository, with APIs, plans and callers of each source. A commit
 // is made of the changes in changes_test.go, and flux_test.go applies and prunes it without waiting for the provider.
 //
-//   - After a revert, each credential that worked before the commit works again.
+//   - After a revert, each credential that worked before the commit works again. A pruned import stays suspended,
+//     and says how to resume.
 //   - A revert makes nothing work that did not work before the commit.
 //
 // To try more lives, or other ones:

@@ -162,7 +162,7 @@ func (d *draft) play(f fate, p pace) {
 	after := d.passingCalls()
 	d.wantCallsBack(before, after, ended)
 	d.wantNoNewCalls(before, after, ended)
-	d.wantLostTokensReported(was, before, after, lost)
+	d.wantImportsToStopSafely(was, before, after, lost)
 	d.wantGrantedAccess()
 }
 
@@ -280,17 +280,29 @@ func (d *draft) replacesAdrift(c call) bool {
 	return replaced && c.context == d.head.api(c.by.api).Spec.ForProvider.Context && c.value == d.published(c.by)
 }
 
-// wantLostTokensReported checks that a revert does not look like a success to a customer who has lost the only copy of
-// a token. earlier counts the events from before the revert.
-func (d *draft) wantLostTokensReported(reverted revision, before, after []call, earlier int) {
+// wantImportsToStopSafely checks the revert of a prune for a customer whose token only the gateway has. That token stays at
+// the gateway, and the resource says how it passes again. Only delete-credentials and a leak may end it, and the revert
+// must then not look like a success. earlier counts the events from before the revert.
+func (d *draft) wantImportsToStopSafely(reverted revision, before, after []call, earlier int) {
 	for _, c := range before {
 		if c.by == nil || c.by.Source != exported || c.value != c.by.values[0] || slices.Contains(after, c) {
 			continue
 		}
-		// A manifest that has dropped its external name in a rename is that of a new customer, for all that the provider knows.
 		o := reverted.resource(c.by)
-		if pruned := d.next.resource(c.by) == nil; pruned && o != nil && meta.GetExternalName(o) != "" && d.Events.Count("TokenLost") == earlier {
+		if pruned := d.next.resource(c.by) == nil; !pruned || o == nil || d.rotated[c.by.role] || d.leaked[c.by.role] {
+			continue
+		}
+		isKept := slices.ContainsFunc(d.Gateway.Subscriptions(), func(s emulator.Subscription) bool { return d.Gateway.HoldsToken(s.ID, c.value) })
+		live, _ := d.live(o).(*v1alpha1.Subscription)
+		switch {
+		case !isKept && !deletesCredentials(reverted.api(c.by.api)) && !deletesCredentials(d.next.api(c.by.api)):
+			d.fail("%s is refused for good, and nobody has asked for that", c)
+		case meta.GetExternalName(o) == "":
+			// A manifest that has dropped its external name in a rename is that of a new customer, for all that the provider knows.
+		case !isKept && d.Events.Count("TokenLost") == earlier:
 			d.fail("%s is refused for good, and the revert reports no TokenLost", c)
+		case isKept && !strings.Contains(live.GetCondition(v1alpha1.TypeApplied).Message, "status to ACTIVE"):
+			d.fail("%s is refused after the revert, and its resource does not say how it passes again", c)
 		}
 	}
 }

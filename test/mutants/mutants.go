@@ -708,7 +708,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "deleted-access-passes-its-token-on", promise: "A14",
-		pkg: "internal/domain/succession", fn: "Judge", edit: forces("OfAccess", false),
+		pkg: "internal/domain/succession", fn: "objection", edit: forces("OfAccess", false),
 		test: "TestAnAccessHasNoSuccessor", testPkg: subscription,
 	},
 	{
@@ -862,7 +862,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "api-with-delete-credentials-has-a-successor", promise: "A14",
-		pkg: "internal/domain/succession", fn: "Judge", edit: forces("DeletesCredentials", false),
+		pkg: "internal/domain/succession", fn: "objection", edit: forces("DeletesCredentials", false),
 		test: "TestJudge",
 	},
 	{

@@ -137,17 +137,17 @@ func TestDiffSaysWhatBecomesOfACredential(t *testing.T) {
 	key := func(name, secret, more string) string {
 		return fmt.Sprintf(`{kind: ApiKey, metadata: {name: %s}, spec: {writeConnectionSecretToRef: {name: %s}, forProvider: {parent: {kind: RestApi, idRef: {name: books}}%s}}}`, name, secret, more)
 	}
-	const own, otherPlan = ", subscriptionTokenSecretRef: {name: values, key: vendor}", ", subscriptionPlanIdRef: {name: silver}"
+	const own, otherBilling = ", subscriptionTokenSecretRef: {name: values, key: vendor}", ", billingCustomerId: other"
 	for name, tc := range map[string]struct {
 		before, after, says string
 		code                int
 	}{
 		"Renamed":           {token("old", "conn", ""), token("next", "conn", ""), "the token is kept", 0},
 		"RenamedKey":        {key("old", "conn", ""), key("next", "conn", ""), "the key is kept", 0},
-		"CreatedAgain":      {token("old", "conn", ""), token("next", "conn", otherPlan), "the token is kept", 0},
+		"CreatedAgain":      {token("old", "conn", ""), token("next", "conn", otherBilling), "the token is kept", 0},
 		"KeyCreatedAgain":   {key("old", "conn", ""), key("next", "conn", ", issuer: other"), "the key is kept", 0},
-		"OwnCreatedAgain":   {token("old", "conn", own), token("next", "conn-2", own+otherPlan), "the token is kept", 0},
-		"SuccessorIsBroken": {token("old", "conn", ""), token("next", "conn", ", subscriptionPlanName: Unknown"), "the token ends, and Secret default/conn keeps", 1},
+		"OwnCreatedAgain":   {token("old", "conn", own), token("next", "conn-2", own+otherBilling), "the token is kept", 0},
+		"SuccessorIsBroken": {token("old", "conn", ""), token("next", "conn", otherBilling+", subscriptionPlanName: Unknown"), "the token ends, and Secret default/conn keeps", 1},
 		"OtherSecret":       {token("old", "conn", ""), token("next", "conn-2", ""), "the token is replaced", 1},
 		"KeyWithOtherName":  {key("old", "conn", ""), key("next, annotations: {crossplane.io/external-name: other}", "conn", ""), "the key is replaced", 1},
 		"OtherAPI":          {token("old", "conn", own), strings.Replace(token("next", "conn", own), "name: books", "name: watched", 1), "the token ends", 1},
@@ -217,14 +217,7 @@ func TestDiffPredictsThePlanOfAnImport(t *testing.T) {
 			predicted := w.predictPruning(before, after)["Subscription/old"]
 			w.sync(before, after)
 			reason := string(w.get("Subscription", "old").GetCondition("Applied").Reason)
-			if !exclusive {
-				// Nobody has asked the gateway about this token. If it is mistyped, it replaces the customer's.
-				if predicted.Action != Replace || !strings.Contains(strings.Join(predicted.Notes, " "), "would then fail") {
-					t.Errorf("diff predicts %+v", predicted)
-				}
-				return
-			}
-			if predicted.Action != Refused || predicted.Reason != "LegacyGateway" || reason != predicted.Reason {
+			if predicted.Action != Refused || predicted.Reason != "LegacyGateway" || reason != predicted.Reason || !strings.Contains(strings.Join(predicted.Notes, " "), v1alpha1.AnnotationTokenBelongsTo) {
 				t.Fatalf("the provider reports %s, and diff predicts %+v", reason, predicted)
 			}
 			confirmation = v1alpha1.AnnotationTokenBelongsTo + ": " + s.ID + "/" + leak.Fingerprint(token)[:4] + ", "

@@ -259,8 +259,17 @@ func TestAProductKeepsAnAPIForItsCallers(t *testing.T) {
 			w.Gateway.Do(http.MethodDelete, "/rest-apis/atlas/api-keys/partner", nil)
 			deletes(t, w)
 		},
-		"UntilSomebodyInsists": func(t *testing.T, w *world, subscription string) {
+		"NotForALeftover": func(t *testing.T, w *world, subscription string) {
 			w.Gateway.SetSubscriptionStatus(subscription, "INACTIVE")
+			if got := w.wantPrediction(base, files, map[string]Action{"APIProduct/maps": Update, "RestApi/maps.v1": Delete}); !got["RestApi/maps.v1"].SoftDeleted {
+				t.Errorf("diff predicts %+v", got)
+			}
+			w.offer(files)
+			if api, exists := w.Gateway.API("atlas"); !exists || api.Deployed || w.get(v1alpha1.RestApiKind, "maps.v1") != nil {
+				t.Errorf("the gateway has %+v, or the RestApi stays", api)
+			}
+		},
+		"UntilSomebodyInsists": func(t *testing.T, w *world, _ string) {
 			w.offer(files)
 			keeps(t, w, "1 subscription")
 			api := w.get(v1alpha1.RestApiKind, "maps.v1")

@@ -73,7 +73,7 @@ type world struct {
 	// added has the resources for which the gateway accepted a write, each with the number of objects of
 	// its kind that the gateway gained by those writes.
 	added map[string]int
-	// softDeleted has the resources that have soft-deleted their artifacts in the last sync.
+	// softDeleted has the resources that have left their objects at the gateway in the last sync.
 	softDeleted map[string]bool
 	// restored is true once the cluster was restored from a backup.
 	restored bool
@@ -180,22 +180,19 @@ func (w *world) applySecret(given *unstructured.Unstructured) {
 // reconcile reconciles a resource once, and reports whether the gateway accepted a write.
 func (w *world) reconcile(kind, name string) (accepted bool) {
 	w.Gateway.ResetJournal()
-	keys := w.countKeys(name)
+	keys, softDeletes := w.countKeys(name), w.Events.Count("SoftDeleted")
 	w.Reconcile[kind](client.ObjectKey{Namespace: "default", Name: name})
 	added := 0
 	for _, r := range w.Gateway.Requests(emulator.Match{Writes: true}) {
 		if accepted = accepted || r.Status < 300; r.Status < 300 && string(r.Kind) == gateway.Kind(kind).Path() {
 			added += map[string]int{http.MethodPost: 1, http.MethodDelete: -1}[r.Method]
-			isMarked := func(a emulator.Artifact) bool {
-				return a.Handle == r.ID && a.Annotations[v1alpha1.AnnotationSoftDeleted] != ""
-			}
-			if r.Method == http.MethodPut && gateway.Kind(kind).HasCredentials() && slices.ContainsFunc(w.Gateway.Artifacts(r.Kind), isMarked) {
-				w.softDeleted[kind+"/"+name] = true
-			}
 		}
 	}
 	if kind == v1alpha1.ApiKeyKind {
 		added = w.countKeys(name) - keys
+	}
+	if w.Events.Count("SoftDeleted") > softDeletes {
+		w.softDeleted[kind+"/"+name], accepted = true, true
 	}
 	if accepted {
 		w.added[kind+"/"+name] += added

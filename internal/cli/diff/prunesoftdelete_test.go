@@ -132,7 +132,7 @@ func TestDiffPredictsASoftDelete(t *testing.T) {
 				files: edited(base, otherName...), says: want{"Subscription/shop": "follows the spec", "ApiKey/partner": "follows the spec"},
 				want: want{"RestApi/books": soft, "RestApi/novels": "create", "Subscription/shop": "replace", "ApiKey/partner": "replace"},
 			},
-			{files: base, want: want{"RestApi/books": returns, "RestApi/novels": "delete", "Subscription/shop": "create resume", "ApiKey/partner": "create"}},
+			{files: base, want: want{"RestApi/books": returns, "RestApi/novels": "delete", "Subscription/shop": "create", "ApiKey/partner": "create"}},
 		}},
 		"RenamedWithANewPlan": {books, []gatedCommit{{
 			files: edited(base, append([]string{"name: gold", "name: best", "Gold", "Best"}, otherName...)...),
@@ -168,8 +168,8 @@ func TestDiffPredictsASoftDelete(t *testing.T) {
 			{files: base, want: want{"LlmProxy/chat": returns, "LlmProvider/vendor": returns}},
 		}},
 		"ProviderAndTemplateLater": {chat, []gatedCommit{pruneProxy, {
-			files: without("chat", "vendor", "acme"), want: want{"LlmProvider/vendor": soft, "LlmProviderTemplate/acme": "refused"},
-			says: want{"LlmProviderTemplate/acme": `The soft-deleted LlmProvider "vendor" uses it`},
+			files: without("chat", "vendor", "acme"), want: want{"LlmProvider/vendor": soft, "LlmProviderTemplate/acme": soft},
+			says: want{"LlmProviderTemplate/acme": "it stays at the gateway"},
 		}}},
 		"ProviderWhoseProxyGoes":    {vendor, []gatedCommit{{files: without("chat", "vendor"), want: want{"LlmProxy/chat": "delete", "LlmProvider/vendor": soft}}}},
 		"ProviderOfAProxyThatStays": {vendor, []gatedCommit{{files: without("vendor"), want: want{"LlmProvider/vendor": "refused"}}}},
@@ -203,7 +203,7 @@ func TestDiffPredictsAnImportOnASoftDeletedAPI(t *testing.T) {
 			// The Subscription is not in these files, and neither in their base.
 			return []gatedCommit{{
 				want: want{"RestApi/books": "delete soft", "SubscriptionPlan/gold": "refused", "Subscription/customer": "refused ApiMissing"},
-				says: want{"SubscriptionPlan/gold": `The soft-deleted RestApi "books" uses it`},
+				says: want{"SubscriptionPlan/gold": "used by Subscription default/customer"},
 			}}
 		},
 	} {

@@ -313,7 +313,8 @@ func TestAccess(t *testing.T) {
 
 	f.gw.Inject(emulator.Always(emulator.Match{Kind: emulator.MCPProxies}, emulator.Status(http.StatusInternalServerError, "down")))
 	_, lines = f.check(2, "--skip", "access,startup,capacity,expiry")
-	f.want(lines, "contexts not checked", "fields not checked", "owners not checked", "specs not checked")
+	// An Mcp may have subscriptions, so those are incomplete too.
+	f.want(lines, "policies not checked", "contexts not checked", "fields not checked", "owners not checked", "owners not checked", "specs not checked")
 }
 
 func TestManyObjectsStayReadable(t *testing.T) {

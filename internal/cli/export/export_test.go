@@ -188,7 +188,7 @@ func TestOwnersAndNames(t *testing.T) {
 	contains(t, r.Stderr, `Skipped SubscriptionPlan "Gold Plan": it belongs to SubscriptionPlan platform/gold`, `Skipped RestApi "theirs": it belongs to other/ns/theirs`, `of API "theirs" is only observed`)
 	contains(t, r.Stdout, "subscriptionPlanName: Gold Plan", "apiId: theirs", "name: stock\n  annotations:\n    crossplane.io/external-name: stock\n")
 	got := strings.Join(names(r), " ")
-	contains(t, got, "ManagedSecret/unused SubscriptionPlan/gold-plan-# RestApi/orders-v1 RestApi/stock RestApi/stock-# Subscription/", "Mcp/tools-#")
+	contains(t, got, "ManagedSecret/unused SubscriptionPlan/gold-plan-# RestApi/orders-v1 RestApi/stock RestApi/stock-# Mcp/tools-# Subscription/")
 }
 
 // contract: E5

@@ -18,7 +18,6 @@ package llmproxy_test
 
 import (
 	"net/http"
-	"strings"
 	"testing"
 	"time"
 
@@ -81,13 +80,15 @@ func TestAProviderStaysForItsSoftDeletedProxy(t *testing.T) {
 		}
 	}
 	m.RunOnePoll()
-	framework.Must(t, m.Kube.Get(t.Context(), client.ObjectKeyFromObject(template), template))
-	if got := template.GetCondition(xpv2.TypeSynced).Message; !strings.Contains(got, `soft-deleted LlmProvider "model"`) {
-		t.Errorf("the template says %q", got)
+	if m.Kube.Get(t.Context(), client.ObjectKeyFromObject(template), template) == nil {
+		t.Errorf("the template stays: %s", template.GetCondition(xpv2.TypeSynced).Message)
+	}
+	if err := m.Gateway.CanRestart(); err != nil {
+		t.Errorf("the gateway cannot restart: %v", err)
 	}
 
-	_, provider, proxy = manifests()
-	m.Add(provider, proxy)
+	template, provider, proxy = manifests()
+	m.Add(template, provider, proxy)
 	m.Run(2 * time.Second)
 	wantCalls(http.StatusOK)
 	if _, exists := m.Gateway.APIKeyWithValue(customersKey); !exists {

@@ -241,8 +241,8 @@ func TestOnlyIrreplaceableCredentialsKeepAnAPI(t *testing.T) {
 					return
 				}
 				l.Step(v1alpha1.RestApiKind)
-				// One read of the API, a list of each kind of credential, and the DELETE.
-				if requests := l.Gateway.Requests(emulator.Match{}); len(requests) > 4 || l.Gateway.Writes() != 1 {
+				// One read of the API, a list of each kind of credential, the DELETE, and the minute's request for /health.
+				if requests := l.Gateway.Requests(emulator.Match{}); len(requests) > 5 || l.Gateway.Writes() != 1 {
 					t.Errorf("the deletion takes the requests %v", requests)
 				}
 				l.wantGone()
@@ -284,18 +284,33 @@ func TestADeletedAPIComesBackWithItsTokens(t *testing.T) {
 }
 
 // contract: R18
-func TestAPlanNamesTheSoftDeletedAPIThatUsesIt(t *testing.T) {
-	l := startLibrary(t, emulator.Legacy)
-	plan := &v1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "gold"}}
-	plan.Spec.ManagementPolicies, plan.Spec.ForProvider.PlanName = xpv2.ManagementPolicies{xpv2.ManagementActionAll}, "Gold"
+func TestAPlanThatOnlyLeftoversUseIsLeftToo(t *testing.T) {
+	newPlan := func() *v1alpha1.SubscriptionPlan {
+		plan := &v1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "gold"}}
+		plan.Spec.ManagementPolicies, plan.Spec.ForProvider.PlanName = xpv2.ManagementPolicies{xpv2.ManagementActionAll}, "Gold"
+		return plan
+	}
+	l, plan := startLibrary(t, emulator.Legacy), newPlan()
 	l.apply(plan)
 	l.Gateway.AddSubscription(emulator.Subscription{APIHandle: "library", SubscriptionPlanID: plan.Status.AtProvider.ID}, customersToken)
-	l.delete(l.api, plan)
-	l.wantSoftDeleted("1 subscription")
+	l.delete(plan)
 	l.RunOnePoll()
-	framework.Must(t, l.Kube.Get(t.Context(), client.ObjectKeyFromObject(plan), plan))
-	if got := plan.GetCondition(xpv2.TypeSynced).Message; !strings.Contains(got, `soft-deleted RestApi "library"`) || !strings.Contains(got, "DELETE /rest-apis/library") {
-		t.Errorf("the plan says %q", got)
+	l.wantApplied(plan, v1alpha1.ReasonApplied, "") // The customer's calls pass, so the plan waits.
+
+	l.delete(l.api)
+	l.RunOnePoll()
+	if err := l.Kube.Get(t.Context(), client.ObjectKeyFromObject(plan), plan); err == nil || l.Events.Count("SoftDeleted") != 2 {
+		t.Fatalf("the plan says %q", plan.GetCondition(xpv2.TypeSynced).Message)
+	}
+
+	plan = newPlan()
+	l.Add(libraryManifest(), plan)
+	l.RunOnePoll()
+	l.wantApplied(plan, v1alpha1.ReasonConflict, "spec.adoptionPolicy to IfUnique")
+	l.edit(plan, func() { plan.Spec.AdoptionPolicy = v1alpha1.SubscriptionPlanAdoptionIfUnique })
+	l.wantApplied(plan, v1alpha1.ReasonApplied, "")
+	if !l.Gateway.LetThrough("library", customersToken) {
+		t.Error("the customer's token is refused")
 	}
 }
 
@@ -345,7 +360,16 @@ func TestAnAPIGoesWithItsCredentialsInAnyOrder(t *testing.T) {
 					}
 					l.Step(v1alpha1.RestApiKind)
 				}
-				l.wantGone()
+				if origin == v1alpha1.OriginCreated {
+					l.wantGone()
+					return
+				}
+				// The provider has never had the imported token.
+				l.Run(atOnce)
+				apis, left := l.Gateway.APIs(), l.Gateway.Subscriptions()
+				if len(apis) != 1 || apis[0].Deployed || len(left) != 1 || left[0].Status != gateway.SubscriptionInactive || l.Events.Count("SoftDeleted") != 2 {
+					t.Errorf("the gateway has %+v and %+v", apis, left)
+				}
 			})
 		}
 	}

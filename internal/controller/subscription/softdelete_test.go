@@ -29,8 +29,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// importedCustomer has Subscription s import a subscription whose token is secretToken. manifest returns that resource again.
-func importedCustomer(t *testing.T, g emulator.Generation, changes ...change) (w *world, manifest func() *v1alpha1.Subscription) {
+// importedWithoutToken has Subscription s import a subscription whose token is secretToken. manifest returns that resource again.
+func importedWithoutToken(t *testing.T, g emulator.Generation, changes ...change) (w *world, manifest func() *v1alpha1.Subscription) {
 	t.Helper()
 	w = newWorld(t, g, tokenSecret("tok", secretToken))
 	id := w.byHand(map[string]any{"apiId": "books", "applicationId": "app", "subscriptionToken": secretToken})
@@ -42,7 +42,7 @@ func importedCustomer(t *testing.T, g emulator.Generation, changes ...change) (w
 	return w, manifest
 }
 
-func (w *world) prune() {
+func (w *world) pruneCustomer() {
 	w.t.Helper()
 	w.remove("s")
 	w.awaitGone("s")
@@ -56,8 +56,8 @@ func (w *world) prune() {
 func TestAPrunedImportComesBack(t *testing.T) {
 	for gname, g := range sorted(generations()) {
 		t.Run(gname, func(t *testing.T) {
-			w, manifest := importedCustomer(t, g)
-			w.prune()
+			w, manifest := importedWithoutToken(t, g)
+			w.pruneCustomer()
 			w.wantEvents("SoftDeleted", 1)
 
 			w.add(manifest())
@@ -89,17 +89,17 @@ func TestWhichImportsAreDeleted(t *testing.T) {
 			},
 		}) {
 			t.Run(gname+"/"+name, func(t *testing.T) {
-				w, _ := importedCustomer(t, g)
+				w, _ := importedWithoutToken(t, g)
 				prepare(w)
-				if w.prune(); len(w.Subscriptions()) > 0 {
+				if w.pruneCustomer(); len(w.Subscriptions()) > 0 {
 					t.Error("the subscription stays")
 				}
 			})
 		}
 		t.Run(gname+"/GivenToken", func(t *testing.T) {
-			w, _ := importedCustomer(t, g, tokenIn("tok"))
+			w, _ := importedWithoutToken(t, g, tokenIn("tok"))
 			w.deleteSecret("tok")
-			if w.prune(); len(w.Subscriptions()) > 0 {
+			if w.pruneCustomer(); len(w.Subscriptions()) > 0 {
 				t.Error("the subscription stays")
 			}
 		})
@@ -108,7 +108,7 @@ func TestWhichImportsAreDeleted(t *testing.T) {
 
 // contract: S56
 func TestASoftDeleteWaitsForTheSuspension(t *testing.T) {
-	w, _ := importedCustomer(t, emulator.InPlace, status(v1alpha1.SubscriptionActive))
+	w, _ := importedWithoutToken(t, emulator.InPlace, status(v1alpha1.SubscriptionActive))
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Status(http.StatusInternalServerError, "oops")))
 	w.remove("s")
 	if cr, err := w.reconcile("s"); cr == nil || err == nil {
@@ -125,8 +125,8 @@ func TestNoOtherManifestRevivesALeftover(t *testing.T) {
 		for name, own := range sorted(map[string]func(*world){"Shared": (*world).shared, "Exclusive": (*world).exclusive}) {
 			for sname, c := range sorted(map[string]change{"NoStatus": generated, "Active": status(v1alpha1.SubscriptionActive)}) {
 				t.Run(gname+"/"+name+"/"+sname, func(t *testing.T) {
-					w, _ := importedCustomer(t, g)
-					w.prune()
+					w, _ := importedWithoutToken(t, g)
+					w.pruneCustomer()
 					own(w)
 					w.add(subscription("s", generated, application("app"), c))
 					cr := w.finish()

@@ -31,7 +31,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 )
 
 // Snapshots is the output of hack/tools/xds.
@@ -115,10 +114,11 @@ type chainedPolicy struct {
 }
 
 var buildReader = sync.OnceValues(func() ([]byte, error) {
-	root, err := controlplane.FindRoot()
+	module, err := exec.CommandContext(context.Background(), "go", "env", "GOMOD").Output()
 	if err != nil {
 		return nil, err
 	}
+	root := filepath.Dir(string(module))
 	return exec.CommandContext(context.Background(), filepath.Join(root, "hack", "tools", "build.sh"), "xds").Output() //nolint:gosec // The project's own script.
 })
 

@@ -96,6 +96,18 @@ func (f *Fixture[T]) runHandMadeKey(t *testing.T, paths ArtifactFields) {
 		s.wantResourceGone()
 		s.wantServedBy(s.manifest)
 	})
+	run("OtherURL", func(s keyScenario[T]) {
+		s.wantSoftDeleted()
+		s.applyAgain(s.manifest)
+		s.setInSpec(s.manifest, optInField{path: "context"}, `"/months-later"`)
+		s.provider.RunOnePoll()
+		s.WantCondition(s.Get(s.manifest), v1alpha1.TypeApplied, corev1.ConditionFalse, "another context or other hosts")
+		s.wantCall(http.StatusNotFound)
+
+		s.Edit(s.manifest, f.Adopt)
+		s.provider.Run(atOnce)
+		s.wantCall(http.StatusOK)
+	})
 	run("OtherNamespace", func(s keyScenario[T]) {
 		s.wantSoftDeleted()
 		secret := backendSecret()
