@@ -41,7 +41,7 @@ import (
 // A revert or a renewal lets a Subscription's token pass again, or says that the token is lost. Neither ends a
 // revocation that the provider has found at the gateway.
 //
-// contract: S19, S27, S30, A14
+// contract: S19, S23, S27, S30, S56, R18, A14
 func TestSubscriptionReverts(t *testing.T) {
 	o := optionsFromEnvironment(t)
 	generations := nightly.AllOr(map[string]emulator.Generation{"Legacy": emulator.Legacy, "InPlace": emulator.InPlace}, "Legacy")
@@ -57,6 +57,9 @@ func TestSubscriptionReverts(t *testing.T) {
 				"SuspendedImport":   (*world).revertSuspensionOfImport,
 				"FoundRevoked":      (*world).revertBesideFoundRevocation,
 				"RenamedAndRenewed": (*world).renameAndRenew,
+				"LateToken":         (*world).resumeWithLateToken,
+				"DeletedNamespace":  (*world).deleteEverything,
+				"RenamedWithPlan":   (*world).renameWithOtherPlan,
 				"PrunedImport":      (*world).revertPruneOfImport,
 			})
 		})
@@ -117,8 +120,19 @@ func (w *world) revertPruneOfImport() {
 	w.awaitGone(c.manifest())
 	w.deleteSecretOf(c)
 
+	stop := w.keepStatus("the pruned token", c.parent, token, http.StatusForbidden)
+	w.apply(c.manifest())
+	c.own = token
+	w.resumeOnlyOnRequest(c, stop)
+
+	w.editSubscription(c, func(cr *v1alpha1.Subscription) {
+		meta.AddAnnotations(cr, map[string]string{v1alpha1.AnnotationDeleteCredentials: "true"})
+	})
+	framework.Delete(w.t, w.kube, c.manifest())
+	w.awaitGone(c.manifest())
+	w.deleteSecretOf(c)
 	w.admit(c)
-	w.wantStatus("the pruned token", c.parent, token, http.StatusForbidden)
+	w.wantStatus("the deleted token", c.parent, token, http.StatusForbidden)
 	w.await(func() error {
 		all := &corev1.EventList{}
 		framework.Must(w.t, w.kube.List(w.ctx, all, client.InNamespace(namespace), client.MatchingFields{"involvedObject.name": c.name}))
@@ -129,4 +143,68 @@ func (w *world) revertPruneOfImport() {
 		}
 		return nil
 	})
+}
+
+// resumeWithLateToken resumes a Subscription in the commit that names a new token, whose Secret comes later.
+func (w *world) resumeWithLateToken() {
+	c := w.newOwn(w.addAPIByHand(life.Subscriptions))
+	old := w.admit(c)
+	w.suspend(c)
+	stop := w.keepStatus("the old token", c.parent, old, http.StatusForbidden)
+	c.spec.OwnSecret += "-next"
+	w.editSubscription(c, func(cr *v1alpha1.Subscription) {
+		c.Suspend(cr, false)
+		cr.Spec.ForProvider.SubscriptionTokenSecretRef.Name = c.spec.OwnSecret
+	})
+	w.awaitAdvice(c, "create the Secret")
+	w.wantStatus("the old token", c.parent, old, http.StatusForbidden)
+	w.rotate(c)
+	w.awaitStatus(c.parent, c.own, http.StatusOK)
+	stop()
+}
+
+// deleteEverything deletes an API and a plan with a customer who was made by hand, as the deletion of their namespace does.
+func (w *world) deleteEverything() {
+	p, plan := w.addAPI(gateway.KindRestAPI, life.Subscriptions), w.addPlan(w.newName(w.prefix), "any")
+	token, _ := w.addByHand(p, "by-hand", plan.Status.AtProvider.ID)
+	framework.Delete(w.t, w.kube, plan)
+	w.softDelete(p, token)
+	w.awaitGone(plan)
+
+	// Another URL does not get the former customer.
+	moved := *p
+	moved.suffix = "-later"
+	refused := moved.manifest()
+	framework.Create(w.t, w.kube, refused)
+	w.awaitResource(refused, "in Conflict", func() bool { return refused.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonConflict })
+	w.wantStatus("the former customer", &moved, token, http.StatusNotFound)
+	framework.Delete(w.t, w.kube, refused)
+	w.awaitGone(refused)
+
+	again := &v1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: plan.Name}, Spec: plan.Spec}
+	again.Spec.AdoptionPolicy = v1alpha1.SubscriptionPlanAdoptionIfUnique
+	w.apply(again)
+	w.apply(p.manifest())
+	w.awaitStatus(p, token, http.StatusOK)
+}
+
+// renameWithOtherPlan renames a Subscription without its external name, which must not cost a call.
+func (w *world) renameWithOtherPlan() {
+	old, plan := w.newPlain(w.addAPIByHand(life.Subscriptions)), w.addPlan(w.newName(w.prefix), "any")
+	token, id := w.admit(old), meta.GetExternalName(w.get(old))
+	next := w.renamed(old)
+	next.adjust = func(o resource.ModernManaged) {
+		if cr, ok := o.(*v1alpha1.Subscription); ok {
+			cr.Spec.ReplacementPolicy, cr.Spec.ForProvider.SubscriptionPlanIDRef = v1alpha1.ReplaceNever, &v1alpha1.Reference{Name: plan.Name}
+		}
+	}
+	stop := w.keepStatus("the token", old.parent, token, http.StatusOK)
+	framework.Create(w.t, w.kube, next.manifest())
+	w.awaitAdvice(next, "if you have renamed it")
+	framework.Delete(w.t, w.kube, old.manifest())
+	w.awaitSubscription(next, "the plan, or its refusal", func(cr *v1alpha1.Subscription) bool {
+		at := cr.Status.AtProvider
+		return at.ID == id && (at.SubscriptionPlanID == plan.Status.AtProvider.ID || cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonLegacyGateway)
+	})
+	stop()
 }

@@ -90,7 +90,7 @@ func TestNewOwnerCutsOffObservers(t *testing.T) {
 	}{
 		"SubscriptionPlan":    {spec: "adoptionPolicy: IfUnique, forProvider: {planName: Gold}", instead: "subscriptionPlanName"},
 		"RestApi":             {externalName: "by-hand", spec: apiSpec("by-hand", ""), instead: "apiId"},
-		"Mcp":                 {externalName: "old-mcp", spec: artifact("old-mcp", backend), instead: "delete this observe-only Mcp"},
+		"Mcp":                 {externalName: "old-mcp", spec: artifact("old-mcp", backend), instead: "apiId"},
 		"GraphQLApi":          {externalName: "old-graph", spec: artifact("old-graph", `upstream: {main: {url: "http://backend.example.com"}}`), instead: "parent.id"},
 		"Agent":               {externalName: "old-agent", spec: artifact("old-agent", backend+`, a2a: {protocolVersion: "1.0", operationConfigs: {transports: [{protocolBinding: JSONRPC}]}}`), instead: "parent.id"},
 		"LlmProviderTemplate": {externalName: "old-template", spec: "forProvider: {displayName: old-template}", instead: "template"},

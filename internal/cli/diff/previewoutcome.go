@@ -25,6 +25,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -108,6 +109,9 @@ func (it *item) readConditions(mg managedResource) error {
 	asked := progress.EndsAccess(applied.Reason) || applied.Reason == v1alpha1.ReasonReplacing
 	if applied.Status == corev1.ConditionFalse && !asked {
 		return &rules.Problem{Reason: applied.Reason, Message: applied.Message}
+	}
+	if s, ok := mg.(*v1alpha1.Subscription); ok && it.stored == nil && withdrawal.KeptStatus(s) != "" {
+		it.note(applied.Message)
 	}
 	if drifted.Status == corev1.ConditionTrue {
 		it.note("spec.managementPolicies lacks Update, so this stays: " + drifted.Message)

@@ -62,6 +62,8 @@ type deletions struct {
 	// byName has all items, and heirs those that a pruned resource hands over to.
 	byName    map[fullName]*item
 	handovers map[*item]handedOver
+	// late are the successors that reach the cluster only after the deletions.
+	late []managedResource
 	// documents and subscriptions are read once for each gateway.
 	documents     map[string][]gateway.Document
 	subscriptions map[string]map[string][]string
@@ -112,6 +114,9 @@ func (p *preview) startDeletions(ctx context.Context) *deletions {
 			p.explain(it, err)
 		}
 		progress.Step()
+	}
+	for _, next := range d.late {
+		d.overlay.put(next)
 	}
 	for _, it := range d.pruned {
 		if !d.waits(it) && (it.action() == Delete || it.action() == Unchanged) {

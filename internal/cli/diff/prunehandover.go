@@ -53,6 +53,9 @@ func (d *deletions) handOver(ctx context.Context, it *item) (bool, error) {
 	}
 	if next := d.byName[managedName(it.Kind, h.To)]; next != nil && next.stored == nil && isPrunedFirst(it.mg) {
 		it.note(fmt.Sprintf(prunesFirst, next))
+		// The controller would hand over, so it must not see the successor yet.
+		_ = d.overlay.table(reflect.TypeOf(h.To)).Delete(h.To) // It fails only for a value without metadata.
+		d.late = append(d.late, h.To)
 		return false, nil
 	}
 	d.apply(it, h)

@@ -44,6 +44,9 @@ func TestKnowsEveryReference(t *testing.T) {
 	for _, to := range config.NameReference {
 		for _, from := range to.FieldSpecs {
 			spec := specWith(from.Path, to.Kind)
+			if from.Kind == v1alpha1.SubscriptionKind && to.Kind == v1alpha1.McpKind {
+				fieldsAt(spec, "forProvider")["apiKind"] = to.Kind
+			}
 			switch {
 			case to.Group == v1alpha1.Group:
 				named[to.Kind] = true

@@ -237,8 +237,15 @@ func TestRevertOfAPrunedImport(t *testing.T) {
 			good := w.exportedCustomer("")
 			w.sync(good, "")
 			got := w.predict(good)["Subscription/customer"]
-			if got.Action != Create || !strings.Contains(strings.Join(got.Notes, "\n"), "TokenLost") {
+			if got.Action != Unchanged || !strings.Contains(strings.Join(got.Notes, "\n"), "status to ACTIVE") {
 				t.Errorf("the revert gives %+v", got)
+			}
+
+			ending := strings.Replace(good, "annotations: {", "annotations: {"+v1alpha1.AnnotationDeleteCredentials+": 'true', ", 1)
+			w.sync("", ending)
+			w.sync(ending, "")
+			if got := w.predict(good)["Subscription/customer"]; got.Action != Create || !strings.Contains(strings.Join(got.Notes, "\n"), "TokenLost") {
+				t.Errorf("after delete-credentials, the revert gives %+v", got)
 			}
 		})
 	}

@@ -36,5 +36,5 @@ func TestLeftovers(t *testing.T) {
 	f.gw.AddSubscription(emulator.Subscription{ID: "b", APIHandle: "books", SubscriptionPlanID: shared.ID, Status: "REVOKED"}, "SECRET-2")
 	f.gw.AddSubscription(emulator.Subscription{ID: "c", APIHandle: "books", SubscriptionPlanID: shared.ID}, "SECRET-3")
 	_, lines := f.check(1)
-	f.want(lines, "owners warning c", "owners note b a", "owners note Left")
+	f.want(lines, "owners warning c", "owners note a b", "owners note Left", "permissions not checked")
 }

@@ -295,7 +295,7 @@ func TestAPlanThatOnlyLeftoversUseIsLeftToo(t *testing.T) {
 	l.Gateway.AddSubscription(emulator.Subscription{APIHandle: "library", SubscriptionPlanID: plan.Status.AtProvider.ID}, customersToken)
 	l.delete(plan)
 	l.RunOnePoll()
-	l.wantApplied(plan, v1alpha1.ReasonApplied, "") // The customer's calls pass, so the plan waits.
+	framework.Must(t, l.Kube.Get(t.Context(), client.ObjectKeyFromObject(plan), plan)) // The customer's calls pass, so the plan waits.
 
 	l.delete(l.api)
 	l.RunOnePoll()

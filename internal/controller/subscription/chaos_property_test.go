@@ -891,7 +891,10 @@ func (c *chaos) checkOwned(name string, d *declared, id string, ready bool, appl
 		c.t.Errorf("%s holds %s, which is not there: %s %s", name, id, applied.Reason, applied.Message)
 		return
 	}
-	if s.APIHandle != d.api || s.OnMCP != d.at.isMCP(d.api) || s.ApplicationID != d.app || s.Status != cmp.Or(string(d.status), "ACTIVE") || s.BillingCustomerID+s.BillingSubscriptionID != "" && !(d.imported && s.BillingCustomerID == customer) {
+	wantStatus := cmp.Or(string(d.status), "ACTIVE")
+	// A resumption waits for a token that a legacy gateway ignores (S23).
+	awaitsToken := wantStatus == "ACTIVE" && !ready && applied.Reason == v1alpha1.ReasonLegacyGateway && !d.at.HoldsToken(id, c.tokenOf(name, d))
+	if s.APIHandle != d.api || s.OnMCP != d.at.isMCP(d.api) || s.ApplicationID != d.app || s.Status != wantStatus && !awaitsToken || s.BillingCustomerID+s.BillingSubscriptionID != "" && !(d.imported && s.BillingCustomerID == customer) {
 		c.t.Errorf("%s wants %+v and has %+v", name, d, s)
 	}
 	if !d.at.legacy && d.ref != "" && s.ID != d.ref {

@@ -181,7 +181,7 @@ func TestLateInitialize(t *testing.T) {
 		t.Errorf("spec was filled with %+v", p)
 	}
 	b := baselineOf(t, cr)
-	if diff := cmp.Diff([]string{"subscriptionPlanId", "billingCustomerId", "status"}, b.LateInitialized); diff != "" {
+	if diff := cmp.Diff([]string{"subscriptionPlanId", "billingCustomerId"}, b.LateInitialized); diff != "" || !b.Imported {
 		t.Errorf("late-initialized fields: -want, +got:\n%s", diff)
 	}
 	if diff := cmp.Diff(map[string]string{"apiId": "books", "applicationId": "app", "billingCustomerId": "customer"}, b.Fields); diff != "" {
@@ -534,6 +534,8 @@ func TestPolicies(t *testing.T) {
 				w.byHand(byHandLike(secretToken, "app", "theirs"))
 				_, _ = w.reconcile("s")
 			}
+			// Without the policy Update, the provider has never sent the token.
+			w.edit("s", annotated(v1alpha1.AnnotationDeleteCredentials, "true"))
 			w.remove("s")
 			w.awaitGone("s")
 			if n := len(w.Subscriptions()); (n == 0) != tc.Delete {

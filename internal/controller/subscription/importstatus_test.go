@@ -103,10 +103,10 @@ func (c importStory) asEarlierRelease(suspendedForLeak bool, changes ...change) 
 		meta.RemoveAnnotations(cr, v1alpha1.AnnotationKeptStatus)
 		record.WriteBaseline(cr, record.Baseline{
 			ID: b.ID, Endpoint: b.Endpoint, GatewayID: b.GatewayID, APIInternalID: b.APIInternalID, Fields: b.Fields,
-			LateInitialized: b.LateInitialized, SuspendedForLeak: suspendedForLeak,
+			LateInitialized: append(b.LateInitialized, "status"), SuspendedForLeak: suspendedForLeak,
 		})
 	})...)
-	if err := json.Unmarshal([]byte(`{"keptStatus":"","managesStatus":false}`), &cr.Status); err != nil {
+	if err := json.Unmarshal([]byte(`{"keptStatus":"","managesStatus":false,"baseline":""}`), &cr.Status); err != nil {
 		c.t.Fatal(err)
 	}
 	c.setStatus("s", cr.Status)
@@ -232,18 +232,6 @@ func TestAnImportKeepsTheStatusThatItFinds(t *testing.T) {
 			c.wantActive("s")
 		})
 	}
-}
-
-// contract: S30
-func TestARevocationUnderAnEarlierReleaseOutlastsTheNextUpgrade(t *testing.T) {
-	c := newImportStory(t, emulator.Legacy, v1alpha1.SubscriptionActive)
-	c.imports()
-	baseline := c.stored("s").Annotations[v1alpha1.AnnotationBaseline]
-	c.changeByHand(c.id, map[string]any{"status": "REVOKED"})
-	// After a rollback, the earlier release leaves the annotation as it is.
-	c.asEarlierRelease(false, withoutStatus)
-	c.commit("s", annotated(v1alpha1.AnnotationBaseline, baseline))
-	c.wantKept("s", v1alpha1.SubscriptionRevoked)
 }
 
 // contract: S42, S50

@@ -86,7 +86,7 @@ func TestTheRevertOfAPruneSaysThatTheTokenIsLost(t *testing.T) {
 			t.Run(name+"/"+gname, func(t *testing.T) {
 				c := newImportStory(t, g, v1alpha1.SubscriptionActive)
 				c.setToken("tok", otherToken)
-				c.imports(tc.token)
+				c.imports(tc.token, annotated(v1alpha1.AnnotationDeleteCredentials, "true"))
 				if c.prune(c.m, "s"); tc.fault != nil {
 					c.failOnce(http.MethodPost, *tc.fault)
 				}

@@ -93,7 +93,8 @@ func TestReplaceLostToken(t *testing.T) {
 	w.wantWorking(false, old)
 }
 
-// A refused token or plan leaves the old subscription working, and does not hold back a status.
+// A refused token or plan leaves the old subscription working, and does not hold back a revocation. A resumption
+// waits for a new token.
 //
 // contract: S37, S38
 func TestReplacementRefused(t *testing.T) {
@@ -137,7 +138,7 @@ func TestReplacementRefused(t *testing.T) {
 			for _, s := range []v1alpha1.SubscriptionStatusValue{v1alpha1.SubscriptionRevoked, v1alpha1.SubscriptionActive} {
 				w.edit("s", status(s))
 				_, _ = w.reconcile("s")
-				w.wantWorking(s == v1alpha1.SubscriptionActive, secretToken)
+				w.wantWorking(s == v1alpha1.SubscriptionActive && string(w.secret("tok").Data[keyToken]) == secretToken, secretToken)
 				w.reconcileThrice("s")
 				cr, err := w.reconcile("s")
 				wantRefused(t, cr, err, tc.want)

@@ -325,7 +325,7 @@ func TestUnsentCreateHoldsUpNothing(t *testing.T) {
 }
 
 // contract: S37
-func TestUnansweredCreateHoldsUpNoResumption(t *testing.T) {
+func TestAResumptionWaitsForTheCreateOfARotation(t *testing.T) {
 	for name, fault := range map[string]emulator.Fault{"RequestLost": emulator.Cut().Before(), "ResponseLost": emulator.Cut().After()} {
 		t.Run(name, func(t *testing.T) {
 			w := leakWorld(t, emulator.Legacy, tokenKinds()["Generated"], zeroDowntime, status(v1alpha1.SubscriptionInactive))
@@ -334,8 +334,9 @@ func TestUnansweredCreateHoldsUpNoResumption(t *testing.T) {
 			w.requestRotation("1")
 			_, _ = w.reconcile("s")
 			w.edit("s", status(v1alpha1.SubscriptionActive))
-			w.reconcileThrice("s")
-			w.wantWorking(true, old)
+			if w.reconcileThrice("s"); name == "RequestLost" {
+				w.wantWorking(false, old)
+			}
 			w.wantRotated(old)
 		})
 	}

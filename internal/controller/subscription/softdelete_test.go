@@ -18,7 +18,7 @@ package subscription
 
 import (
 	"net/http"
-	"strings"
+	"regexp"
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -133,7 +133,7 @@ func TestNoOtherManifestRevivesALeftover(t *testing.T) {
 					w.wantCalls(false, secretToken)
 					if name == "Shared" {
 						w.wantCalls(true, w.published())
-					} else if message := cr.GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(message, "delete the suspended one") && !strings.Contains(message, "status to ACTIVE") {
+					} else if message := cr.GetCondition(v1alpha1.TypeApplied).Message; !regexp.MustCompile("delete the suspended one|status to ACTIVE|set spec.replacementPolicy").MatchString(message) {
 						t.Errorf("the message names no step: %s", message)
 					}
 				})

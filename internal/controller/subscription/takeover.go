@@ -166,6 +166,10 @@ func (e *external) withoutStrangers(in spec.Inputs, listed []gateway.Subscriptio
 		// A renamed Subscription creates its subscription again. Taking over another would end the callers' token.
 		return slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool { return s.ID != secret.ID && s.ID != secret.SecondID })
 	}
+	if in.Baseline == nil && secret.IsOfDeletedImport() && secret.ID != meta.GetExternalName(e.CR) {
+		// The import has left its subscription suspended. A takeover would replace the only copy of its token, or revive it.
+		return slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool { return s.ID == secret.ID && s.Status != gateway.SubscriptionActive })
+	}
 	if in.Baseline == nil || !e.memory.hadSubscription || secret.Abandoned() {
 		return listed
 	}

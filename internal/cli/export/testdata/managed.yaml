@@ -124,6 +124,22 @@ spec:
         path: /
 ---
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: Mcp
+metadata:
+  name: tools
+  namespace: shop
+  annotations:
+    crossplane.io/external-name: tools
+spec:
+  forProvider:
+    displayName: Tools
+    version: v1.0
+    context: /tools
+    specVersion: "2025-06-18"
+    upstream:
+      url: http://tools
+---
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   name: orders-v1-web-shop-8a0f517a08
@@ -155,22 +171,6 @@ spec:
     apiIdRef:
       name: stock
     status: REVOKED
----
-apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-kind: Mcp
-metadata:
-  name: tools
-  namespace: shop
-  annotations:
-    crossplane.io/external-name: tools
-spec:
-  forProvider:
-    displayName: Tools
-    version: v1.0
-    context: /tools
-    specVersion: "2025-06-18"
-    upstream:
-      url: http://tools
 ---
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: LlmProviderTemplate

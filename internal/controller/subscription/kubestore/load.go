@@ -144,6 +144,9 @@ func (w Writer) preferStatus(ctx context.Context, b *record.Baseline) (*record.B
 		return b, nil
 	case fromStatus.ID == b.ID:
 		return fromStatus, nil
+	case w.CR.Status.AtProvider.APIInternalID == "":
+		// Status has the result of a recreate that the annotations still call pending. recoverPending records it.
+		return b, nil
 	}
 	live, err := w.Gateway.GetSubscription(ctx, fromStatus.ID)
 	switch {

@@ -67,6 +67,11 @@ func (r RestoredSecret) IsOfRename(cr *v1alpha1.Subscription) bool {
 	return !metav1.IsControlledBy(r.secret, cr) || r.secret.Annotations[successor.AnnotationPassedTo] == string(cr.UID)
 }
 
+// IsOfDeletedImport reports whether the Secret is no backup, and has no token. The garbage collector may be yet to delete it.
+func (r RestoredSecret) IsOfDeletedImport() bool {
+	return r.secret != nil && !r.Abandoned() && r.Token() == ""
+}
+
 // ReadRestoredSecret reads the connection Secret, if that exists and names a subscription on this API.
 func (w Writer) ReadRestoredSecret(ctx context.Context, in spec.Inputs) (RestoredSecret, error) {
 	r, err := w.ReadSecretIDs(ctx)

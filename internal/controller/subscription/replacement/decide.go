@@ -97,7 +97,8 @@ type replacementFacts struct {
 	TokenLost, JustPublished bool
 
 	// Token compares the spec's token with the published token.
-	Token token.State
+	Token           token.State
+	HoldsResumption bool
 
 	// TokenUnverifiable is true if the token is unknown, and a create with that token was refused
 	// without showing whether the token is new.
@@ -149,7 +150,7 @@ func decideStep(f replacementFacts) stepKind {
 		return stepDeleteSecond
 	case f.SecondStatusDiffers:
 		return stepStatus
-	case f.Create == createUnanswered && f.StatusDiffers && f.Token != token.Changed:
+	case f.Create == createUnanswered && f.StatusDiffers && !f.HoldsResumption:
 		// A resumption without a new token need not wait until the create has expired. The create's result gets the
 		// status once it is found.
 		return stepStatus

@@ -160,6 +160,7 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 		f.MustRevoke = f.StatusDiffers && d.Revokes()
 		f.PlanDiffers = spec.DiffersBeyondStatus(d, live)
 		step.recreates = f.recreates()
+		f.HoldsResumption = step.Token.HoldsResumption
 		f.Token, f.TokenUnverifiable = step.Token.State, r.isTokenUnverifiable(ctx, step)
 	}
 

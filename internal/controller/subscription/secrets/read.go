@@ -44,6 +44,31 @@ import (
 // Observe compares the spec's token with the last applied token, and reads the Secret only if
 // its version differs. live is nil before a create.
 func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subscription, keepToken bool) (token.Token, error) {
+	t, err := k.compare(ctx, in, live, keepToken)
+	t.HoldsResumption = err == nil && in.Desired.Resumes(live) && k.isNew(ctx, t, k.LastApplied(in, live))
+	return t, err
+}
+
+// isNew reports whether a user has asked for a token that is not applied yet.
+func (k *Keeper) isNew(ctx context.Context, t token.Token, last *v1alpha1.TokenVersion) bool {
+	switch {
+	case spec.GeneratesToken(k.CR):
+		// A lost token and a schedule are nobody's wish to end the old token.
+		return t.State == token.Changed && RotationRequested(k.CR)
+	case t.State == token.Changed, t.NoSecret:
+		// No record has the name of the last Secret, so a missing one may be a new one that is late.
+		return true
+	case t.State == token.Missing:
+		source := k.cachedSource(ctx)
+		return last != nil && (source.UID != last.UID || source.Key != last.Key)
+	case t.State == token.Unknown:
+		published, _ := k.readCopy(ctx) // CheckPublished reports the error.
+		return published != "" && published != t.Value
+	}
+	return false
+}
+
+func (k *Keeper) compare(ctx context.Context, in spec.Inputs, live *gateway.Subscription, keepToken bool) (token.Token, error) {
 	name, key := spec.TokenSource(k.CR)
 	if name == "" {
 		return token.Token{State: token.Unmanaged}, nil

@@ -107,3 +107,8 @@ func Revives(observed, desired string) bool {
 func SameMillisecond(a, b time.Time) bool {
 	return a.Truncate(time.Millisecond).Equal(b.Truncate(time.Millisecond)) || gateway.SameTime(a.Truncate(time.Microsecond), b.Truncate(time.Microsecond))
 }
+
+// Resumes reports whether the desired status lets a suspended or revoked subscription pass again.
+func (d Desired) Resumes(s *gateway.Subscription) bool {
+	return s != nil && d.Status == gateway.SubscriptionActive && s.Status != gateway.SubscriptionActive
+}

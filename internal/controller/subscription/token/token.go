@@ -55,6 +55,9 @@ type Token struct {
 	Foreign bool
 	// SentBefore is true if this is the token that a legacy gateway last ignored.
 	SentBefore bool
+	// HoldsResumption is true if the spec resumes the subscription, and asks for a token that the gateway is known to
+	// lack. The status alone would let the old token pass again.
+	HoldsResumption bool
 	// MayBeWithdrawn is true if the token is generated, and the gateway may have got a later token.
 	MayBeWithdrawn bool
 }

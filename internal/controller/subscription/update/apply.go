@@ -39,7 +39,7 @@ func (u *Updater) Apply(ctx context.Context, c Change) error {
 	if fields := spec.Differs(c.Desired, after); err != nil && len(fields) > 0 {
 		// Even if the gateway is unavailable now, these fields are known to differ.
 		u.Found.Unready = spec.DescribeDifferences(c.Desired, after, fields)
-		if c.awaitsToken(u.CR) && after.Status != gateway.SubscriptionActive {
+		if c.Token.HoldsResumption && after.Status != gateway.SubscriptionActive {
 			u.Found.Unready = "the subscription stays " + after.Status + " until it has the spec's token, so that the old token does not pass again; see the condition Applied"
 		}
 	}
@@ -79,13 +79,14 @@ func (u *Updater) PutAll(ctx context.Context, c Change) (gateway.Subscription, e
 	if err != nil {
 		return u.PutStatus(ctx, c, err)
 	}
-	if c.expectsLegacy && c.awaitsToken(u.CR) {
+	if c.expectsLegacy && c.Token.HoldsResumption {
 		c.Desired.Status = c.Live.Status // The gateway would ignore the token, and apply the status.
 	}
 	after, err := u.Put(ctx, c.Baseline.ID, Request(c.Desired, c.Desired.Status, t.Value))
 	if err != nil {
-		if t.State == token.Unknown && (gateway.IsConflict(err) || gateway.SubjectOf(err) == gateway.SubjectToken) {
-			c.Token.State = token.Changed // The gateway would not refuse the subscription's own token.
+		if gateway.IsConflict(err) || gateway.SubjectOf(err) == gateway.SubjectToken {
+			// The token is new, because the gateway would not refuse the subscription's own.
+			c.Token.HoldsResumption = c.Token.HoldsResumption || t.State == token.Unknown && c.Desired.Resumes(&c.Live)
 		}
 		u.ExpectUpdatedAt(&c.Live, err)
 		if !c.expectsLegacy && (t.State == token.Changed || t.State == token.Unknown) {
@@ -153,12 +154,12 @@ func (u *Updater) ExplainRefusal(c Change, refusal error) *rules.Problem {
 	return p
 }
 
-// PutStatus sends the status alone, if it differs and awaits no token, and returns cause, the error that blocked plan and token. It does
+// PutStatus sends the status alone, if it differs and the token does not hold it back, and returns cause, the error that blocked plan and token. It does
 // not accept the new updatedAt, which may hide that another client replaced the token a moment before. So a
 // full update follows.
 func (u *Updater) PutStatus(ctx context.Context, c Change, cause error) (gateway.Subscription, error) {
 	live, status := c.Live, c.Desired.Status
-	if status == "" || status == live.Status || c.awaitsToken(u.CR) {
+	if status == "" || status == live.Status || c.Token.HoldsResumption {
 		return live, cause
 	}
 	after, err := u.Put(ctx, c.Baseline.ID, gateway.SubscriptionUpdate{Status: status})

@@ -74,13 +74,6 @@ func (c Change) Blocked(cr *v1alpha1.Subscription) bool {
 	return f.blocker() != nil || c.Desired.Plan.Pending
 }
 
-// awaitsToken reports whether the change is a resumption that has to wait for a new token, because it would let the old
-// token pass again. A user's Secret that is missing may be a new one that is late.
-func (c Change) awaitsToken(cr *v1alpha1.Subscription) bool {
-	resumes := c.Desired.Status == gateway.SubscriptionActive && c.Live.Status != gateway.SubscriptionActive
-	return resumes && (c.Token.State == token.Changed || c.Token.State == token.Missing && !spec.GeneratesToken(cr))
-}
-
 // SendsToken reports whether the update gives an in-place gateway a token that the subscription may lack.
 func (c Change) SendsToken() bool {
 	return c.decision.Action == actionFull && !c.expectsLegacy && c.Token.State != token.Unmanaged && slices.Contains(c.Differences(), spec.FieldToken)
@@ -113,7 +106,6 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 	}
 
 	d, now, legacy := in.Desired, u.Now(), u.Gateway.UpdatesOnlyStatus()
-	c := Change{Inputs: in, Live: *live, Token: t, expectsLegacy: legacy}
 	decided := decideUpdate(updateFacts{
 		Desired:           d,
 		Observed:          *live,
@@ -122,7 +114,7 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 		Token:             t.State,
 		TokenProblem:      t.Problem,
 		Refusal:           in.Refusal,
-		AwaitsToken:       c.awaitsToken(u.CR),
+		HoldsResumption:   t.HoldsResumption,
 		Accepted:          accepted,
 		PlanPendingFor:    u.memory.plans.pendingFor(u.Previous, d.Plan, now),
 		Urgent:            len(leak.Record(u.CR.Status.Leaks).Open()) > 0 || spec.Expired(u.CR, now) || u.Veto.Cause != "",
@@ -132,7 +124,7 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 		AllowToken:        u.adviseReplacement(in, t),
 		SentAlready:       equality.Semantic.DeepEqual(u.CR.Status.AtProvider.IgnoredUpdate, requestedChange(u.CR, d, t)),
 	})
-	c.decision = decided
+	c := Change{Inputs: in, Live: *live, Token: t, decision: decided, expectsLegacy: legacy}
 
 	if changed := drifted(d, u.CR.Status.AtProvider, *live, decided.Action); len(changed) > 0 && u.Previous.SawSpec && u.Policies.ShouldUpdate() {
 		u.Recorder.Event(u.CR, events.Drifted(changed))

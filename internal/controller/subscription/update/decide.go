@@ -38,14 +38,12 @@ type updateFacts struct {
 	// Renamed is set if the external-name was changed, and Immutable if an immutable field was.
 	Renamed, Immutable *rules.Problem
 
-	Token        token.State
-	TokenProblem *rules.Problem
+	Token           token.State
+	TokenProblem    *rules.Problem
+	HoldsResumption bool
 
 	// Refusal is set if plan or token needs a replacement, which is refused.
 	Refusal *rules.Problem
-
-	// AwaitsToken is the result of Change.awaitsToken.
-	AwaitsToken bool
 
 	// Accepted is the updatedAt that was last accepted, or zero.
 	Accepted time.Time
@@ -106,7 +104,7 @@ func decideUpdate(f updateFacts) decision {
 	revokes := statusDiffers && d.Revokes()
 	externalWrite := verdict.HistoryOf(f.Accepted, &f.Observed, f.UpdatesOnlyStatus).Changed()
 	statusOnly := func(p *rules.Problem) decision {
-		if statusDiffers && !f.AwaitsToken {
+		if statusDiffers && !f.HoldsResumption {
 			return decision{Action: actionStatus, Problem: p}
 		}
 		return decision{Problem: p}

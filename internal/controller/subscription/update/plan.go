@@ -36,7 +36,7 @@ func (u *Updater) Describe(p *writeplan.Plan, c Change) {
 		return
 	}
 	p.Problem, p.HeldBack = &writeplan.Problem{Reason: problem.Reason, Message: problem.Message}, rest
-	if c.decision.Action == actionNone || c.awaitsToken(u.CR) {
+	if c.decision.Action == actionNone || c.Token.HoldsResumption {
 		p.HeldBack = slices.Concat(status, rest)
 	} else if len(status) > 0 {
 		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Differs, Changes: status})
