@@ -131,6 +131,7 @@ func (w *world) revertPruneOfImport() {
 	framework.Delete(w.t, w.kube, c.manifest())
 	w.awaitGone(c.manifest())
 	w.deleteSecretOf(c)
+	c.own = ""
 	w.admit(c)
 	w.wantStatus("the deleted token", c.parent, token, http.StatusForbidden)
 	w.await(func() error {
@@ -167,6 +168,7 @@ func (w *world) resumeWithLateToken() {
 func (w *world) deleteEverything() {
 	p, plan := w.addAPI(gateway.KindRestAPI, life.Subscriptions), w.addPlan(w.newName(w.prefix), "any")
 	token, _ := w.addByHand(p, "by-hand", plan.Status.AtProvider.ID)
+	again := &v1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: plan.Name}, Spec: *plan.Spec.DeepCopy()}
 	framework.Delete(w.t, w.kube, plan)
 	w.softDelete(p, token)
 	w.awaitGone(plan)
@@ -181,7 +183,6 @@ func (w *world) deleteEverything() {
 	framework.Delete(w.t, w.kube, refused)
 	w.awaitGone(refused)
 
-	again := &v1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: plan.Name}, Spec: plan.Spec}
 	again.Spec.AdoptionPolicy = v1alpha1.SubscriptionPlanAdoptionIfUnique
 	w.apply(again)
 	w.apply(p.manifest())

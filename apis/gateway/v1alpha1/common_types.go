@@ -53,7 +53,7 @@ const (
 	// AnnotationTokenBelongsTo confirms that a subscription has the token in a Subscription's Secret, which a gateway
 	// before 2026.10.0 cannot show. Its value is the ID, a slash, and the first four characters of the token's SHA-256.
 	AnnotationTokenBelongsTo = Group + "/token-belongs-to"
-	// AnnotationDeleteCredentials, with the value "true", lets the deletion of a RestApi, or of another
+	// AnnotationDeleteCredentials, with the value "true", lets the deletion of a Subscription, a RestApi, or another
 	// kind that has keys, destroy subscriptions and keys that nobody can create again. The only other
 	// value is "false". An APIProduct passes the annotation on to its RestApis.
 	AnnotationDeleteCredentials = Group + "/delete-credentials"

@@ -46,7 +46,7 @@ func argoCDHazards(doc *input.Document) (warnings []string) {
 }
 
 const prunesFirst = "Argo CD prunes it before it creates %s, so nothing is handed over; to keep the object and its tokens or keys, " +
-	"add the new manifest in one commit, and remove the old one in the next"
+	"add the new manifest in one commit, and prune the old one in the next, with the sync option PrunePropagationPolicy=background"
 
 // isPrunedFirst reports whether Argo CD tracks a stored resource. It prunes before it applies, unless PruneLast says otherwise.
 func isPrunedFirst(o metav1.Object) bool {

@@ -427,8 +427,7 @@ func (d *deletions) finish(ctx context.Context) {
 		case len(d.users[it]) > 0 && it.Kind == v1alpha1.RestApiKind:
 			it.note("its deletion waits while it is used by " + firstOf(d.staying(it, holders)) + "; " + remedy.KeptAPI(it.mg, it.handle))
 		case len(d.users[it]) > 0:
-			it.note("its deletion waits while it is used by " + firstOf(d.staying(it, holders)) + "; restore it, or change them too" +
-				remedy.SoftDeletedUsers(d.softDeletedUsers(ctx, it, holders)))
+			it.note("its deletion waits while it is used by " + firstOf(d.staying(it, holders)) + "; restore it, or change them too")
 		case it.action() == Delete && creators[it.object(it.Kind, it.handle)] != nil:
 			it.note(creators[it.object(it.Kind, it.handle)].String() + " creates it again, and calls fail meanwhile")
 		}

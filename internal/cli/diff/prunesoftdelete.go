@@ -124,6 +124,7 @@ func (p *preview) showReturn(it *item) {
 	}
 	annotations := maps.Clone(a.Before.Metadata.Annotations)
 	delete(annotations, v1alpha1.AnnotationSoftDeleted)
+	delete(annotations, v1alpha1.AnnotationFormerAddress)
 	p.edits.add(it.collection(a.After.Kind), it.handle, edit{annotations: annotations})
 }
 

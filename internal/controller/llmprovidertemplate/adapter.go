@@ -26,7 +26,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -167,11 +166,10 @@ func (a adapter) findUsers(ctx context.Context, handle string) (string, error) {
 }
 
 func describeUsers[S gateway.ArtifactSpec[S]](plural, handle string, all []gateway.Artifact[S], usersOf func(string, []gateway.Artifact[S]) []string) string {
-	usersAmong := func(some []gateway.Artifact[S]) []string { return usersOf(handle, some) }
-	users := usersAmong(all)
+	users := usersOf(handle, all)
 	if len(users) == 0 {
 		return ""
 	}
 	return fmt.Sprintf("the template is in use by %s at the gateway: %s; delete them or give them another template, "+
-		"or remove Delete from spec.managementPolicies to leave the template at the gateway%s", plural, strings.Join(users, ", "), remedy.SoftDeletedUsers(translate.SoftDeletedUsers(all, usersAmong)))
+		"or remove Delete from spec.managementPolicies to leave the template at the gateway", plural, strings.Join(users, ", "))
 }

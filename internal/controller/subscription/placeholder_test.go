@@ -71,7 +71,7 @@ func TestPlaceholderNeverBecomesTheToken(t *testing.T) {
 				revoked = true
 				w.edit("s", status(v1alpha1.SubscriptionRevoked))
 			case "resume":
-				revoked = false
+				// A resumption waits for the token that the Secret is yet to get (S23).
 				w.edit("s", status(v1alpha1.SubscriptionActive))
 			case "leak":
 				leaked = true

@@ -18,7 +18,8 @@ package subscription
 
 import (
 	"net/http"
-	"regexp"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -106,6 +107,23 @@ func TestWhichImportsAreDeleted(t *testing.T) {
 	}
 }
 
+// A deleted namespace may delete the Secret first.
+//
+// contract: S56
+func TestATokenThatTheGatewayLacksDoesNotCount(t *testing.T) {
+	w, _ := importedWithoutToken(t, emulator.Legacy)
+	w.twin(thirdToken, "applicationId", "sibling")
+	w.edit("s", tokenIn("tok"))
+	w.finish()
+	w.setToken("tok", otherToken)
+	w.finish()
+	w.deleteSecret("tok")
+	w.restart()
+	w.reconcileThrice("s")
+	w.pruneCustomer()
+	w.wantEvents("SoftDeleted", 1)
+}
+
 // contract: S56
 func TestASoftDeleteWaitsForTheSuspension(t *testing.T) {
 	w, _ := importedWithoutToken(t, emulator.InPlace, status(v1alpha1.SubscriptionActive))
@@ -133,8 +151,11 @@ func TestNoOtherManifestRevivesALeftover(t *testing.T) {
 					w.wantCalls(false, secretToken)
 					if name == "Shared" {
 						w.wantCalls(true, w.published())
-					} else if message := cr.GetCondition(v1alpha1.TypeApplied).Message; !regexp.MustCompile("delete the suspended one|status to ACTIVE|set spec.replacementPolicy").MatchString(message) {
+					} else if message := cr.GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(message, "delete the suspended one") {
 						t.Errorf("the message names no step: %s", message)
+					}
+					if !slices.ContainsFunc(w.Subscriptions(), func(s emulator.Subscription) bool { return w.HoldsToken(s.ID, secretToken) }) {
+						t.Error("the leftover has lost its token")
 					}
 				})
 			}

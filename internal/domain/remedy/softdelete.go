@@ -29,7 +29,7 @@ import (
 // RestoreSoftDeleted says how a soft-deleted API serves its callers again.
 func RestoreSoftDeleted(api gateway.APIKeyParent) string {
 	return fmt.Sprintf("to bring it back with its tokens and keys, apply its manifest again in the same namespace, "+
-		"or give a new %s there the annotation crossplane.io/external-name: %s", api.Kind, api.Handle)
+		"or give a new %s there the same context and hosts, and the annotation crossplane.io/external-name: %s", api.Kind, api.Handle)
 }
 
 // DeleteSoftDeleted says how to delete a soft-deleted API. The request also works while the API's namespace is Terminating.
@@ -38,7 +38,7 @@ func DeleteSoftDeleted(api gateway.APIKeyParent) string {
 		"or send DELETE /%s/%s to the gateway's management API", api.Kind, v1alpha1.AnnotationDeleteCredentials, api.Kind.Path(), url.PathEscape(api.Handle))
 }
 
-// SoftDeletedUsers ends the message of a deletion that waits for the users of a plan, template or secret. It is
+// SoftDeletedUsers ends the message of the deletion of an LLM provider that proxies use. It is
 // empty if none of them is soft-deleted.
 func SoftDeletedUsers(users []gateway.APIKeyParent) string {
 	if len(users) == 0 {
@@ -71,6 +71,6 @@ const UsedByLeftovers = "only soft-deleted APIs or suspended subscriptions witho
 
 // SoftDeletedElsewhere has both ways on for a new API that would get the customers of a soft-deleted API at another URL.
 func (r Reader) SoftDeletedElsewhere(api gateway.APIKeyParent) string {
-	return fmt.Sprintf("to let those tokens and keys open this API, set %s to Takeover; to begin without them, send DELETE /%s/%s to the gateway's management API",
+	return fmt.Sprintf("to bring it back, restore those; to let its tokens and keys open this API, set %s to Takeover; to begin without them, send DELETE /%s/%s to the gateway's management API",
 		r.adoptionField(), api.Kind.Path(), url.PathEscape(api.Handle))
 }

@@ -68,7 +68,7 @@ func (r Reader) PlanClosed() string {
 // Subscription give the same advice. keepsToken is false for another API or application, which gets no generated token
 // from the old one.
 func (r Reader) RevertSubscription(keepsToken bool) string {
-	effect := "That keeps the token. But if no Secret has it, as after an import, it ends for good"
+	effect := "That keeps the token. But if no Secret has it, as after an import, it stays with its subscription, which is suspended and keeps its ID"
 	if !keepsToken {
 		effect = "That ends the token, unless you supply it yourself"
 	}

@@ -94,19 +94,6 @@ func SoftDeletedUsers[S gateway.ArtifactSpec[S]](listed []gateway.Artifact[S], u
 	return found
 }
 
-// SoftDeletedSecretUsers returns the soft-deleted artifacts that are known to use a secret.
-func SoftDeletedSecretUsers(handle string, documents []gateway.Document) (found []gateway.APIKeyParent) {
-	for i, d := range documents {
-		if !hasSoftDeleteMark(d.Metadata) {
-			continue
-		}
-		if known, _ := SecretUsers(handle, documents[i:i+1]); len(known) > 0 {
-			found = append(found, gateway.APIKeyParent{Kind: d.Kind, Handle: d.Metadata.Name})
-		}
-	}
-	return found
-}
-
 // OnlySoftDeletedNeed reports whether a template or secret is in use, and only by soft-deleted artifacts.
 func OnlySoftDeletedNeed(kind gateway.Kind, handle string, documents []gateway.Document) (used bool) {
 	for _, d := range documents {

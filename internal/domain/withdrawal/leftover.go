@@ -37,7 +37,7 @@ func neverHadToken(cr *v1alpha1.Subscription) bool {
 	found := b.Imported || at.Origin == v1alpha1.OriginImported || at.Origin == v1alpha1.OriginAdopted
 	sent := at.Token != nil || b.CreatedByPredecessor || metav1.HasAnnotation(cr.ObjectMeta, v1alpha1.AnnotationTokenMemory)
 	// A legacy gateway takes no token in an update. The user's token counts there, unless an edit has put it in doubt.
-	unedited := cr.Status.TokenFilledIn && at.SeenToken != nil && at.SeenToken.Check == ""
+	unedited := cr.Status.TokenFilledIn && at.SeenToken != nil && at.SeenToken.Check == "" && (at.IgnoredUpdate == nil || at.IgnoredUpdate.Token == nil)
 	// Only Create adopts without setting deployed, and it has just sent the token.
 	justAdopted := at.Origin == v1alpha1.OriginAdopted && !cr.Status.Deployed
 	given := cr.Spec.ForProvider.SubscriptionTokenSecretRef != nil && (unedited || justAdopted)

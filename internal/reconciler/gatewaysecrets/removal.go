@@ -24,7 +24,6 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -49,8 +48,7 @@ func DecideRemoval(handle string, documents []gateway.Document, deleting bool) (
 	if deleting {
 		wayOut += ", or remove Delete from spec.managementPolicies to leave the secret at the gateway"
 	}
-	return Removal{}, fmt.Errorf("the secret %q is in use at the gateway, which could not start without it: %s; %s%s", handle, strings.Join(known, ", "), wayOut,
-		remedy.SoftDeletedUsers(translate.SoftDeletedSecretUsers(handle, documents)))
+	return Removal{}, fmt.Errorf("the secret %q is in use at the gateway, which could not start without it: %s; %s", handle, strings.Join(known, ", "), wayOut)
 }
 
 // Warning returns the event for a secret that is to be left at the gateway, or nil.

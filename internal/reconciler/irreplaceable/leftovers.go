@@ -26,15 +26,16 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // AreLeftovers reports whether no Subscription has any of some subscriptions, and none of them admits a call: each is
 // suspended or revoked, or its API is soft-deleted. No deletion waits for those, because nothing is going to delete them.
 func AreLeftovers(ctx context.Context, kube client.Reader, gw *connection.Gateway, subscriptions []gateway.Subscription) (bool, error) {
-	all, active := sets.New[string](), sets.New[string]()
+	byID, active := map[string]gateway.Subscription{}, sets.New[string]()
 	for _, s := range subscriptions {
-		if all.Insert(s.ID); s.Status == gateway.SubscriptionActive {
+		if byID[s.ID] = s; s.Status == gateway.SubscriptionActive {
 			active.Insert(s.ID)
 		}
 	}
@@ -44,12 +45,20 @@ func AreLeftovers(ctx context.Context, kube client.Reader, gw *connection.Gatewa
 	}
 	for i := range resources.Items {
 		status := &resources.Items[i].Status
-		if status.Deployed && all.Has(status.AtProvider.ID) || status.Replacement != nil && all.Has(status.Replacement.SecondID) {
+		// Another gateway may have a subscription with the same chosen ID.
+		s, isListed := byID[status.AtProvider.ID]
+		if status.Deployed && isListed && (ownerindex.Candidate{ObjectCreatedAt: status.AtProvider.CreationStamp}.HasObserved(s.CreatedAt) || status.AtProvider.Endpoint == gw.Endpoint().String()) {
+			return false, nil
+		}
+		if r := status.Replacement; r != nil && byID[r.SecondID].ID != "" {
 			return false, nil
 		}
 	}
 	if slices.ContainsFunc(subscriptions, isTokenCheck) {
 		return false, nil // The provider is about to delete it.
+	}
+	if active.Len() == 0 {
+		return true, nil
 	}
 	for _, api := range gw.SoftDeleted(ctx, gateway.SubscribedKinds()...) {
 		// A subscription has only the internal ID of its API, so each API needs its own list.

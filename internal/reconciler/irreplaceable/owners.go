@@ -51,6 +51,7 @@ func manages(mg v1alpha1.Managed) bool {
 
 // isEnding reports whether somebody has asked to end a managed credential, whose Secret may then be gone already. An
 // import does not count until it has deleted its credential, because it may be renamed, and pass the credential on.
+// Nor does a Subscription that is going to leave its subscription.
 func isEnding(mg v1alpha1.Managed) bool {
 	s, isSubscription := mg.(*v1alpha1.Subscription)
 	return meta.WasDeleted(mg) && mg.CommonStatus().Origin != v1alpha1.OriginImported && (!isSubscription || !withdrawal.LeavesSubscription(s))

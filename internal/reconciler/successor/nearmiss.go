@@ -48,7 +48,7 @@ func (c Credentials[T]) FindNearMiss(ctx context.Context, kube client.Reader, ol
 			v = succession.Judge(r.was, is)
 		}
 		if v.Objection != "" {
-			return NearMiss(fmt.Sprintf("the new %s %q does not get this %s, because %s; if that is a mistake, correct its manifest", c.Kind.GroupVersionKind.Kind, next.GetName(), c.Noun, v.Objection))
+			return NearMiss(fmt.Sprintf("the new %s %q does not get this %s, because %s", c.Kind.GroupVersionKind.Kind, next.GetName(), c.Noun, v.Objection))
 		}
 	}
 	return ""
@@ -59,12 +59,12 @@ func (n NearMiss) Notes() []string {
 	if n == "" {
 		return nil
 	}
-	return []string{string(n)}
+	return []string{string(n) + "; if that is a mistake, correct its manifest"}
 }
 
 // Report records the event, if there is a near miss.
 func (n NearMiss) Report(r event.Recorder, old client.Object) {
 	if n != "" {
-		r.Event(old, event.Warning("NoSuccessor", errors.New(string(n))))
+		r.Event(old, event.Warning("NoSuccessor", errors.New(string(n)+"; unless it has the same value of its own, give the callers the one in its connection Secret")))
 	}
 }

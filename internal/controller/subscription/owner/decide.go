@@ -229,8 +229,9 @@ type predecessor struct {
 	HasRival bool
 	// OnlyTakesOver is true if the Subscription may not create, and so may never have had a subscription.
 	OnlyTakesOver bool
-	// Activates is true if the spec says ACTIVE, so that a takeover would not keep a suspension.
-	Activates bool
+	// EndangersLeftover is true if the takeover of a suspended subscription would let its token pass, or replace it by a
+	// generated one.
+	EndangersLeftover bool
 }
 
 // weigh also requires the spec's plan if the Subscription only takes over. The plan can rule a match out,
@@ -268,9 +269,9 @@ func (p predecessor) match(d spec.Desired, all choices) Verdict {
 		return Verdict{}
 	case p.Never:
 		return unsure(doubtOfPolicy())
-	case p.Activates && !slices.ContainsFunc(candidates, func(s gateway.Subscription) bool { return s.Status == gateway.SubscriptionActive }):
-		// A deleted Subscription may have left it, and only a manifest that names it may let its token pass again.
-		return unsure(&Doubt{"that would let a suspended token pass again", "To get a new subscription, first delete the suspended one at the gateway"})
+	case p.EndangersLeftover && !slices.ContainsFunc(candidates, func(s gateway.Subscription) bool { return s.Status == gateway.SubscriptionActive }):
+		// Only a manifest that names the subscription may touch the only copy of its token.
+		return unsure(&Doubt{"a deleted Subscription may have left it suspended, with the only copy of a customer's token", "To get a new subscription, first delete the suspended one at the gateway"})
 	case requested != nil && usable(*requested):
 		return Verdict{Ours: requested}
 	case d.ApplicationID == "":

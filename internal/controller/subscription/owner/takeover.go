@@ -41,7 +41,9 @@ func (j *Judge) FindPredecessor(ctx context.Context, in spec.Inputs, listed []ga
 	p := predecessor{
 		Exclusive: j.Gateway.Exclusive(), Never: j.AdoptionPolicy() == v1alpha1.SubscriptionAdoptNever,
 		Secret: secret, OnlyTakesOver: spec.OnlyTakesOver(j.CR, j.Policies),
-		Activates: in.Baseline == nil && spec.Value(j.CR.Spec.ForProvider.Status) == gateway.SubscriptionActive,
+	}
+	if in.Baseline == nil && !in.Desired.Revokes() {
+		p.EndangersLeftover = spec.Value(j.CR.Spec.ForProvider.Status) == gateway.SubscriptionActive || spec.GeneratesToken(j.CR) && !p.OnlyTakesOver
 	}
 	if in.Baseline != nil {
 		p.Chosen = meta.GetExternalName(j.CR)

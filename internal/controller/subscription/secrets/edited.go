@@ -58,7 +58,11 @@ func (k *Keeper) ObserveEdit(ctx context.Context, in spec.Inputs, live *gateway.
 		return nil, err
 	case t.Value == "":
 		// With this record, a token that appears later counts as an edit, and not as the token of an import.
-		at.SeenToken = &v1alpha1.SeenToken{TokenVersion: *cached}
+		next := &v1alpha1.SeenToken{TokenVersion: *cached}
+		if at.SeenToken != nil && at.SeenToken.Check == v1alpha1.SeenTokenAbsent {
+			next.Check = v1alpha1.SeenTokenAbsent // A deletion must still know that the Secret's last token was not the gateway's.
+		}
+		at.SeenToken = next
 		return nil, nil
 	}
 	at.SeenToken = decideSeen(*t.Version, at.SeenToken, applied, at.IgnoredUpdate)

@@ -45,22 +45,22 @@ import (
 // its version differs. live is nil before a create.
 func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subscription, keepToken bool) (token.Token, error) {
 	t, err := k.compare(ctx, in, live, keepToken)
-	t.HoldsResumption = err == nil && in.Desired.Resumes(live) && k.isNew(ctx, t, k.LastApplied(in, live))
+	t.HoldsResumption = err == nil && in.Desired.Resumes(live) && k.isNew(ctx, in, t, k.LastApplied(in, live))
 	return t, err
 }
 
 // isNew reports whether a user has asked for a token that is not applied yet.
-func (k *Keeper) isNew(ctx context.Context, t token.Token, last *v1alpha1.TokenVersion) bool {
+func (k *Keeper) isNew(ctx context.Context, in spec.Inputs, t token.Token, last *v1alpha1.TokenVersion) bool {
 	switch {
 	case spec.GeneratesToken(k.CR):
 		// A lost token and a schedule are nobody's wish to end the old token.
-		return t.State == token.Changed && RotationRequested(k.CR)
-	case t.State == token.Changed, t.NoSecret:
-		// No record has the name of the last Secret, so a missing one may be a new one that is late.
+		return (t.State == token.Changed || t.State == token.Missing) && RotationRequested(k.CR)
+	case t.State == token.Changed:
 		return true
 	case t.State == token.Missing:
-		source := k.cachedSource(ctx)
-		return last != nil && (source.UID != last.UID || source.Key != last.Key)
+		// No record has the name of the last Secret, so one that is missing or unfilled may be a new one that is late.
+		isLate := t.Problem != in.TokenInDoubt && t.Problem.Reason == v1alpha1.ReasonTokenSecretMissing
+		return isLate && !token.SameVersion(last, k.cachedSource(ctx))
 	case t.State == token.Unknown:
 		published, _ := k.readCopy(ctx) // CheckPublished reports the error.
 		return published != "" && published != t.Value

@@ -1139,13 +1139,13 @@ spec:
             the gateway; rename the Subscription: apply a copy with a new name, the
             new value, the same Secrets and no external-name, and then delete this
             one. That keeps the token. But if no Secret has it, as after an import,
-            it ends for good'
+            it stays with its subscription, which is suspended and keeps its ID'
           messageExpression: '''externalRefId cannot be changed from "'' + oldSelf.spec.forProvider.externalRefId
             + ''" to "'' + self.spec.forProvider.externalRefId + ''" once the subscription
             exists at the gateway; rename the Subscription: apply a copy with a new
             name, the new value, the same Secrets and no external-name, and then delete
             this one. That keeps the token. But if no Secret has it, as after an import,
-            it ends for good'''
+            it stays with its subscription, which is suspended and keeps its ID'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.externalRefId)
             || !has(self.spec.forProvider.externalRefId) || self.spec.forProvider.externalRefId
@@ -1192,13 +1192,14 @@ spec:
             at the gateway; rename the Subscription: apply a copy with a new name,
             the new value, the same Secrets and no external-name, and then delete
             this one. That keeps the token. But if no Secret has it, as after an import,
-            it ends for good'
+            it stays with its subscription, which is suspended and keeps its ID'
           messageExpression: '''billingCustomerId cannot be changed from "'' + oldSelf.spec.forProvider.billingCustomerId
             + ''" to "'' + self.spec.forProvider.billingCustomerId + ''" once the
             subscription exists at the gateway; rename the Subscription: apply a copy
             with a new name, the new value, the same Secrets and no external-name,
             and then delete this one. That keeps the token. But if no Secret has it,
-            as after an import, it ends for good'''
+            as after an import, it stays with its subscription, which is suspended
+            and keeps its ID'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.billingCustomerId)
             || !has(self.spec.forProvider.billingCustomerId) || self.spec.forProvider.billingCustomerId
@@ -1208,13 +1209,14 @@ spec:
             exists at the gateway; rename the Subscription: apply a copy with a new
             name, the new value, the same Secrets and no external-name, and then delete
             this one. That keeps the token. But if no Secret has it, as after an import,
-            it ends for good'
+            it stays with its subscription, which is suspended and keeps its ID'
           messageExpression: '''billingSubscriptionId cannot be changed from "'' +
             oldSelf.spec.forProvider.billingSubscriptionId + ''" to "'' + self.spec.forProvider.billingSubscriptionId
             + ''" once the subscription exists at the gateway; rename the Subscription:
             apply a copy with a new name, the new value, the same Secrets and no external-name,
             and then delete this one. That keeps the token. But if no Secret has it,
-            as after an import, it ends for good'''
+            as after an import, it stays with its subscription, which is suspended
+            and keeps its ID'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.billingSubscriptionId)
             || !has(self.spec.forProvider.billingSubscriptionId) || self.spec.forProvider.billingSubscriptionId
