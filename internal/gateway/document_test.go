@@ -88,7 +88,7 @@ func TestOlderGatewaysAreSeldomAskedForModels(t *testing.T) {
 				}
 				return slices.ContainsFunc(documents, func(d gateway.Document) bool { return d.Kind == gateway.KindModelEndpoint })
 			}
-			if hasEndpoint() || hasEndpoint() || asked.Load() != int64(want) {
+			if first, second := hasEndpoint(), hasEndpoint(); first || second || asked.Load() != int64(want) {
 				t.Errorf("got %d requests for models, want %d", asked.Load(), want)
 			}
 			e.SetVersion(emulator.Version200Alpha)

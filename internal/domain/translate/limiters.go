@@ -36,7 +36,7 @@ const (
 const (
 	PolicyRequestLimiter = "subscription-request-ratelimit"
 	PolicyToolLimiter    = "subscription-tool-ratelimit"
-	PolicyTokenLimiter   = "subscription-token-ratelimit" //nolint:gosec // The name of a policy.
+	PolicyTokenLimiter   = "subscription-token-ratelimit"
 )
 
 // IsLimiter reports whether a policy enforces a plan's limits after subscription-validation v2.

@@ -97,15 +97,10 @@ func (f handleFacts) decide() decision {
 
 func (f handleFacts) decidePresent() decision {
 	owned := f.recorded != "" && f.sameGateway
-	returns := f.softDeleted && (f.ownedBy == self || !f.rival && !f.elsewhere())
 	switch {
-	case returns && f.servedAt != "" && f.recorded == "" && !f.takeover:
-		// The former customers' tokens and keys would open an API that only has the same name.
-		return refusal(v1alpha1.ReasonConflict, f.softDeletedElsewhere(f.handle, f.servedAt))
-	case returns && f.mayNotUpdate && f.mayCreate:
-		// The update that deploys the object again takes the place of a create.
-		return decision{action: adopt}
-	case f.ownedBy == self, returns:
+	case f.softDeleted && (f.ownedBy == self || !f.rival && !f.elsewhere()):
+		return f.decideReturn()
+	case f.ownedBy == self:
 		return decision{action: manage}
 	case f.succeeds:
 		return decision{action: adopt}
@@ -127,6 +122,20 @@ func (f handleFacts) decidePresent() decision {
 		return refusal(v1alpha1.ReasonConflict, f.takenOver(f.handle))
 	default:
 		return refusal(v1alpha1.ReasonConflict, f.handleTaken(f.handle))
+	}
+}
+
+// decideReturn is for an object that this namespace has soft-deleted.
+func (f handleFacts) decideReturn() decision {
+	switch {
+	case f.servedAt != "" && f.recorded == "" && !f.takeover:
+		// The former customers' tokens and keys would open an API that only has the same name.
+		return refusal(v1alpha1.ReasonConflict, f.softDeletedElsewhere(f.handle, f.servedAt))
+	case f.mayNotUpdate && f.mayCreate:
+		// The update that deploys the object again takes the place of a create.
+		return decision{action: adopt}
+	default:
+		return decision{action: manage}
 	}
 }
 
