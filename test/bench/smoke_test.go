@@ -95,8 +95,8 @@ func TestGatewayByURL(t *testing.T) {
 	if err := tenant.close(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if got := countBy(tenant.relay.requests.since(0), request.label).per(1); got != "POST subscriptions 1" {
-		t.Errorf("the relay logged %s, want only the POST", got)
+	if got := countBy(tenant.relay.requests.since(0), request.label).per(1); got != "GET health 1, POST subscriptions 1" {
+		t.Errorf("the relay logged %s, want only the POST and the request for the version", got)
 	}
 	if apis, plans, subscriptions := len(g.APIs()), len(g.Plans()), len(g.Subscriptions()); apis != 1 || plans+subscriptions > 0 {
 		t.Errorf("%d APIs, %d plans and %d subscriptions remain, want only the existing API", apis, plans, subscriptions)

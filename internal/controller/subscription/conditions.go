@@ -295,3 +295,12 @@ func (e *external) reportAbsent(reason xpv2.ConditionReason, message string) *ob
 	e.Found.Outcome, e.Found.Absence = spec.Absent, &rules.Problem{Reason: reason, Message: message}
 	return &observation{}
 }
+
+// explainHeldResumption begins the problem of a new token with its effect on callers.
+func (e *external) explainHeldResumption(o *observation, err error) {
+	held := o.change != nil && o.change.Token.HoldsResumption || o.replace != nil && o.replace.Token.HoldsResumption
+	status := e.CR.Status.AtProvider.Status
+	if p := (*rules.Problem)(nil); errors.As(err, &p) && held && status != gateway.SubscriptionActive {
+		p.Message = "the subscription stays " + status + " until it has the new token, so that the old token does not pass again; " + p.Message
+	}
+}

@@ -53,6 +53,9 @@ func TestAResumptionWaitsForTheNewToken(t *testing.T) {
 					_, _ = w.reconcile("s")
 					w.wantCalls(false, old)
 				}
+				if name == "LateSecret" {
+					wantMessage(t, w.stored("s"), "stays REVOKED until it has the new token", "create the Secret")
+				}
 				mend()
 				w.finish()
 				w.wantCalls(false, old)

@@ -21,6 +21,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -160,5 +161,24 @@ func TestNoOtherManifestRevivesALeftover(t *testing.T) {
 				})
 			}
 		}
+	}
+}
+
+// contract: S56
+func TestAChosenIDRevivesNoLeftover(t *testing.T) {
+	for name, token := range sorted(map[string]change{"Generated": generated, "Own": tokenIn("next")}) {
+		t.Run(name, func(t *testing.T) {
+			w, _ := importedWithoutToken(t, emulator.InPlace, status(v1alpha1.SubscriptionRevoked))
+			id := w.only().ID
+			w.pruneCustomer()
+			w.add(tokenSecret("next", otherToken), subscription("s", generated, token, application("app"), externalRef(id), overlap(time.Hour), status(v1alpha1.SubscriptionActive)))
+			cr := w.propagate()
+			w.wantCalls(false, secretToken)
+			wantMessage(t, cr, "delete the subscription at the gateway")
+
+			w.deleteByHand(id)
+			wantApplied(t, w.finish())
+			w.wantCalls(true, w.published())
+		})
 	}
 }

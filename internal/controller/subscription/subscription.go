@@ -163,6 +163,7 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 		return e.deleteStrays(ctx, *o.strays)
 	}
 	var b *record.Baseline
+	defer func() { e.explainHeldResumption(o, err) }()
 	if o.replace != nil {
 		b, err = o.replace.Baseline, e.replacer.Take(ctx, *o.replace)
 		e.references.AwaitPlan(ctx, o.replace.Desired, e.problemOf(err))

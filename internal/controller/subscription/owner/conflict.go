@@ -41,7 +41,14 @@ func (j *Judge) DecideConflict(in spec.Inputs, there Obstacles) Verdict {
 	return Decide(in.Desired, there.Listed, there.taken.Has, collision{
 		Policy: j.AdoptionPolicy(), Exclusive: j.Gateway.Exclusive(), Generation: j.Gateway.ExpectedGeneration(),
 		RequestedID: in.Attempt.RequestedID, RequestedExists: there.IDTaken,
+		EndangersLeftover: in.Desired.ExternalRefID != "" && j.endangersLeftover(in),
 	})
+}
+
+// endangersLeftover reports whether a new resource must not adopt a suspended subscription, which a deleted Subscription
+// may have left. A generated token would replace the only copy of its token, and an overlap would let that token pass.
+func (j *Judge) endangersLeftover(in spec.Inputs) bool {
+	return in.Baseline == nil && !in.Desired.Revokes() && (spec.GeneratesToken(j.CR) || spec.Overlaps(j.CR))
 }
 
 // AdoptionPolicy resolves IfExclusive. Under ownership Exclusive every policy but Never acts as IfProven,

@@ -115,6 +115,8 @@ type collision struct {
 	RequestedID string
 	// RequestedExists is true if the requested ID exists, on any API.
 	RequestedExists bool
+	// EndangersLeftover is true if the spec has chosen that ID, and Judge.endangersLeftover holds.
+	EndangersLeftover bool
 }
 
 // maxProofs limits the updates that look for the token among an application's subscriptions.
@@ -126,6 +128,7 @@ func (c collision) weigh(d spec.Desired, all choices) Verdict {
 	mayTryToken := only && d.ExternalRefID == "" || c.Exclusive && len(all.provable) <= maxProofs
 	switch requested := withID(all.provable, c.RequestedID); {
 	case c.Policy == v1alpha1.SubscriptionAdoptNever, len(all.provable) == 0:
+	case requested != nil && c.EndangersLeftover && requested.Status != gateway.SubscriptionActive:
 	case requested != nil:
 		return Verdict{Ours: requested}
 	case c.Generation == connection.GenerationLegacy && only && len(all.candidates) == 1 && (c.Policy != v1alpha1.SubscriptionAdoptIfProven || len(all.listed) == 1):
@@ -229,8 +232,7 @@ type predecessor struct {
 	HasRival bool
 	// OnlyTakesOver is true if the Subscription may not create, and so may never have had a subscription.
 	OnlyTakesOver bool
-	// EndangersLeftover is true if the takeover of a suspended subscription would let its token pass, or replace it by a
-	// generated one.
+	// EndangersLeftover is true if the takeover of a suspended subscription would let its token pass, or replace it.
 	EndangersLeftover bool
 }
 

@@ -42,9 +42,8 @@ func (j *Judge) FindPredecessor(ctx context.Context, in spec.Inputs, listed []ga
 		Exclusive: j.Gateway.Exclusive(), Never: j.AdoptionPolicy() == v1alpha1.SubscriptionAdoptNever,
 		Secret: secret, OnlyTakesOver: spec.OnlyTakesOver(j.CR, j.Policies),
 	}
-	if in.Baseline == nil && !in.Desired.Revokes() {
-		p.EndangersLeftover = spec.Value(j.CR.Spec.ForProvider.Status) == gateway.SubscriptionActive || spec.GeneratesToken(j.CR) && !p.OnlyTakesOver
-	}
+	activates := in.Baseline == nil && !in.Desired.Revokes() && spec.Value(j.CR.Spec.ForProvider.Status) == gateway.SubscriptionActive
+	p.EndangersLeftover = activates || j.endangersLeftover(in) && !p.OnlyTakesOver
 	if in.Baseline != nil {
 		p.Chosen = meta.GetExternalName(j.CR)
 	}

@@ -118,6 +118,9 @@ func (r *Replacer) Describe(p *writeplan.Plan, step Step) {
 	write := writeplan.Step{Action: writeplan.Update}
 	if _, planOrToken := step.Changes(); r.Gateway.UpdatesOnlyStatus() && len(planOrToken) > 0 {
 		write = writeplan.Step{Action: writeplan.Replace, Notes: []string{"this legacy gateway cannot change the plan or the token, so the subscription gets a new ID"}}
+		if step.recreates && step.Token.State == token.Unknown && r.tokens.NeedsConfirmation() {
+			write.Notes = append(write.Notes, "if the gateway has this token already, and the API has other customers whose tokens no Secret has, the plan waits; then "+secrets.AdviseConfirmation)
+		}
 		if step.Token.State != token.Changed && step.second != nil && step.kind == stepCreate {
 			write.Notes = append(write.Notes, oldPlanNote)
 		}

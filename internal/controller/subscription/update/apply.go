@@ -39,9 +39,6 @@ func (u *Updater) Apply(ctx context.Context, c Change) error {
 	if fields := spec.Differs(c.Desired, after); err != nil && len(fields) > 0 {
 		// Even if the gateway is unavailable now, these fields are known to differ.
 		u.Found.Unready = spec.DescribeDifferences(c.Desired, after, fields)
-		if c.Token.HoldsResumption && after.Status != gateway.SubscriptionActive {
-			u.Found.Unready = "the subscription stays " + after.Status + " until it has the spec's token, so that the old token does not pass again; see the condition Applied"
-		}
 	}
 	if p := (*rules.Problem)(nil); c.Token.Lost && errors.As(err, &p) && p.Reason == v1alpha1.ReasonLegacyGateway {
 		return rules.Problemf(p.Reason, "connection Secret %q no longer has the generated token, and this legacy gateway cannot change the token of a subscription; %s, or restore the Secret", connectionsecret.Name(u.CR), u.adviseReplacement(c.Inputs, c.Token))
