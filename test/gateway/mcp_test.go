@@ -40,9 +40,10 @@ func TestMCP(t *testing.T) {
 	}
 	w.sellsMCP = true
 	w.configure(w.Gateway.URL)
+	// The provider finds a proxy whose handle a REST API has only if there is no other, so this story comes first.
+	w.playSideBySide(map[string]func(*world){"RestApiTakesTheHandle": (*world).addRestAPIWithHandleOfMCP})
 	stories := map[string]func(*world){
 		"BeforeItsRestApi":         (*world).subscribeBeforeRestAPI,
-		"RestApiTakesTheHandle":    (*world).addRestAPIWithHandleOfMCP,
 		"SoldByPlan":               (*world).sellMCPByPlan,
 		"DeletedAPIIsKept":         func(w *world) { w.keepDeletedAPI(gateway.KindMCP, life.Subscriptions) },
 		"DeletedAPIKeepsImport":    (*world).deleteAPIOfImport,

@@ -58,7 +58,7 @@ func (r router) call(ctx context.Context, c emulator.Call) (emulator.Answer, err
 		return emulator.Answer{}, fmt.Errorf("the judges disagree: a call to %s%s gets %d, but the router's configuration gives %d; "+
 			"if GATEWAY_ROUTER and GATEWAY_XDS belong to one gateway, look for a rejected snapshot in the router's log", r.caller, c.Path, got.Status, configured.Status)
 	}
-	got.UpstreamHeader = configured.UpstreamHeader
+	got.UpstreamHeader, got.CountedForPlan = configured.UpstreamHeader, configured.CountedForPlan
 	return got, nil
 }
 
