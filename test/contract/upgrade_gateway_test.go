@@ -172,6 +172,17 @@ func (r recording) servedGraphQLAPIs() (found []correction) {
 	return found
 }
 
+// unversionedValidations returns the REST APIs that have a subscription-validation without a version on an operation.
+func (r recording) unversionedValidations() (found []correction) {
+	for _, a := range r.APIs {
+		policy := dig(a.Document, []any{"spec", "operations", 0, "policies", 0})
+		if dig(policy, []any{"name"}) == "subscription-validation" && dig(policy, []any{"version"}) == "" {
+			found = append(found, correction{emulator.RestAPIs, a.Handle})
+		}
+	}
+	return found
+}
+
 // ids returns the IDs, handles and names of all objects.
 func (r recording) ids() map[string]bool {
 	ids := map[string]bool{}

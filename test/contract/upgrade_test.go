@@ -87,7 +87,7 @@ func corrections() map[string][]correction {
 // Today's build takes over what every release stored: all objects become ready, no spec
 // changes, and nothing but the corrections is written at the gateway. A replacement in
 // progress finishes, a placeholder stays until its time, and a suspended key resumes with its
-// value. Deleting the objects then leaves nothing that they owned.
+// value. Deleting the objects then leaves nothing that they owned, except imports without a token.
 //
 // One write is allowed, which changes nothing at the gateway: a Subscription is sent once if
 // nothing that was kept says which token the gateway has (see mayPut). In a recording that
@@ -211,7 +211,7 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	}
 	w.configure = func(o *manager.Options) { o.ClusterID, o.Clock = recordedCluster, clock }
 	mayPut, corrected := w.mayPut(objects, keepStatus), corrections()[filepath.Base(filepath.Dir(dir))]
-	corrected = append(corrected, recorded.servedGraphQLAPIs()...)
+	corrected = slices.Concat(corrected, recorded.servedGraphQLAPIs(), recorded.unversionedValidations())
 	before := recordingOf(w.gw, nil).without(corrected, mayPut)
 	leftovers := selected(before.Subscriptions, isOfTokenCheck)
 	before.Subscriptions = slices.DeleteFunc(before.Subscriptions, isOfTokenCheck)
@@ -278,9 +278,30 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	for _, mg := range all {
 		framework.Gone(w.t, w.kube, patience, mg)
 	}
+	maps.Copy(observed, w.suspendedImports(objects))
 	if diff := cmp.Diff(observed, recordingOf(w.gw, nil).ids()); diff != "" {
-		t.Errorf("deletion must leave exactly what was only observed: -want, +got:\n%s", diff)
+		t.Errorf("deletion must leave only what was observed, and imports without a token: -want, +got:\n%s", diff)
 	}
+}
+
+// suspendedImports checks that each deleted import whose token the provider never had is left, and not ACTIVE.
+// It returns their IDs, and the handles of their APIs.
+func (w *world) suspendedImports(stored []unstructured.Unstructured) map[string]bool {
+	w.t.Helper()
+	left := map[string]bool{}
+	for _, o := range stored {
+		at, _, _ := unstructured.NestedMap(o.Object, "status", "atProvider")
+		_, given, _ := unstructured.NestedMap(o.Object, "spec", "forProvider", "subscriptionTokenSecretRef")
+		if o.GetKind() != gatewayv1alpha1.SubscriptionKind || onlyObserved(&o) || at["origin"] != "Imported" || at["token"] != nil || given {
+			continue
+		}
+		s, ok := w.gw.Subscription(externalName(&o))
+		if !ok || s.Status == "ACTIVE" {
+			w.t.Errorf("Subscription %s: want its subscription left and suspended, and the gateway has %+v", o.GetName(), s)
+		}
+		left[s.ID], left[s.APIHandle] = true, true
+	}
+	return left
 }
 
 // isOfTokenCheck reports whether the provider created a subscription only to ask about a token.
