@@ -159,6 +159,10 @@ func clientChecks() []check {
 				ID: p.ID, PlanName: w.PlanName, BillingPlan: "FREE", StopOnQuotaReach: w.StopOnQuotaReach, GatewayID: p.GatewayID,
 				ThrottleLimitCount: w.ThrottleLimitCount, ThrottleLimitUnit: "Day", ExpiryTime: &expiry, Status: "ACTIVE",
 			}
+			if g.since200 {
+				limits := gateway.Params(`{"limits":[{"count":2147483647,"timeAmount":1,"timeUnit":"DAY"}],"onExceed":"allow"}`)
+				want.Conditions = []gateway.PlanCondition{{ID: "requests", Type: "request-count", Params: limits}}
+			}
 			if diff := cmp.Diff(want, got, cmpopts.IgnoreFields(gateway.SubscriptionPlan{}, "CreatedAt", "UpdatedAt")); diff != "" {
 				t.Errorf("GetSubscriptionPlan(...): -want, +got:\n%s", diff)
 			}
