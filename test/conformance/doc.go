@@ -50,7 +50,8 @@ limitations under the License.
 // upstream, Host, timeouts and credential.
 // They fail on a snapshot that Envoy would refuse as a whole, unless they have
 // made one on purpose. They run no Envoy and no policy, and need a gateway
-// that nobody else writes to or calls. Two of them hold the provider's model of the
+// that nobody else writes to or calls. It routes Agents only if it has loaded the
+// definitions of its system policies. Two checks hold the provider's model of the
 // routes, and the emulator, to those snapshots; RAPID_SEED selects their cases.
 //
 // GATEWAY_OPENAPI names a copy of the gateway's management-openapi.yaml. With it,
