@@ -124,6 +124,10 @@ func decideUpdate(f updateFacts) decision {
 		return statusOnly(legacyProblem(planDiffers, f.Token, f.AllowToken))
 	case f.UpdatesOnlyStatus && restDiffers:
 		return decision{Action: actionFull}
+	case f.UpdatesOnlyStatus && f.HoldsResumption:
+		// The token is not the published one, and the status waits for it. So an update would change nothing.
+		return decision{Problem: rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change the token of a subscription, and is not known "+
+			"to have the one in the token's Secret; restore the published token there, or put a new token there and set spec.replacementPolicy to ZeroDowntime")}
 	case anyDiffers && f.KeepsBeingUndone && !revokes:
 		return decision{Contested: true, Problem: rules.Problemf(v1alpha1.ReasonRefused,
 			"the gateway or another client keeps undoing updates, so they are sent at most every ten minutes: %s; stop that client, or change the spec to match", spec.DescribeDifferences(d, f.Observed, fields))}
