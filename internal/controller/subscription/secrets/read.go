@@ -53,7 +53,7 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 func (k *Keeper) isNew(ctx context.Context, in spec.Inputs, t token.Token, last *v1alpha1.TokenVersion) bool {
 	switch {
 	case spec.GeneratesToken(k.CR):
-		// A lost token and a schedule are nobody's wish to end the old token.
+		// Only a requested rotation counts. A lost token or a schedule does not mean that the old token must end.
 		return (t.State == token.Changed || t.State == token.Missing) && RotationRequested(k.CR)
 	case t.State == token.Changed:
 		return true
