@@ -18,7 +18,7 @@ limitations under the License.
 // state between requests and calls no other service.
 //
 // An APIProduct composes a RestApi for each API and a SubscriptionPlan for each plan that it
-// defines. They are named after the product and the API or plan, so their order does not
+// defines (productparts.go). They are named after the product and the API or plan, so their order does not
 // matter. A Usage protects each RestApi from manual deletion. Another protects the product
 // while it has accesses. An APIAccess composes a Subscription in its own namespace, whose connection
 // Secret is the only Secret that a team gets. For a product in another namespace, the Subscription has
