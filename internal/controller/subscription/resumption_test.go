@@ -18,6 +18,7 @@ package subscription
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -55,6 +56,12 @@ func TestAResumptionWaitsForTheNewToken(t *testing.T) {
 				}
 				if name == "LateSecret" {
 					wantMessage(t, w.stored("s"), "stays REVOKED until it has the new token", "create the Secret")
+				}
+				if cr := w.stored("s"); g == emulator.Legacy && name == "TakenValueAfterRestart" {
+					wantMessage(t, cr, "put a new token there")
+					if message := cr.GetCondition(v1alpha1.TypeApplied).Message; strings.Contains(message, "replacementPolicy") {
+						t.Errorf("a replacement is allowed already, but Applied says: %s", message)
+					}
 				}
 				mend()
 				w.finish()

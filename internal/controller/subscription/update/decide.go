@@ -61,7 +61,7 @@ type updateFacts struct {
 
 	// SentAlready is true if a gateway that updates only the status has ignored this plan and token before.
 	UpdatesOnlyStatus, SentAlready bool
-	// AllowToken is the advice for a new token on such a gateway.
+	// AllowToken is the advice for a new token on such a gateway, or "" if none is needed.
 	AllowToken string
 }
 
@@ -126,8 +126,7 @@ func decideUpdate(f updateFacts) decision {
 		return decision{Action: actionFull}
 	case f.UpdatesOnlyStatus && f.HoldsResumption:
 		// The token is not the published one, and the status waits for it. So an update would change nothing.
-		return decision{Problem: rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change the token of a subscription, and is not known "+
-			"to have the one in the token's Secret; restore the published token there, or put a new token there and set spec.replacementPolicy to ZeroDowntime")}
+		return decision{Problem: heldResumptionProblem(f.AllowToken)}
 	case anyDiffers && f.KeepsBeingUndone && !revokes:
 		return decision{Contested: true, Problem: rules.Problemf(v1alpha1.ReasonRefused,
 			"the gateway or another client keeps undoing updates, so they are sent at most every ten minutes: %s; stop that client, or change the spec to match", spec.DescribeDifferences(d, f.Observed, fields))}

@@ -40,6 +40,8 @@ func TestDecideUpdate(t *testing.T) {
 	stamp := time.Date(2026, time.August, 1, 12, 0, 0, 5_000_000, time.UTC)
 	moved, identity, missing, gone, pending := rules.Problemf(v1alpha1.ReasonImmutableField, "moved"), rules.Problemf(v1alpha1.ReasonImmutableField, "identity"), rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "missing"),
 		rules.Problemf(v1alpha1.ReasonPlanMissing, "gone"), rules.Problemf(v1alpha1.ReasonPlanPending, "pending")
+	const held = "this legacy gateway cannot change the token of a subscription, and the provider does not know whether it has the token in the Secret; " +
+		"restore the connection Secret's token there, or put a new token there"
 	// inForce are the facts of an idle subscription.
 	inForce := updateFacts{
 		Desired:  spec.Desired{Status: "ACTIVE", Plan: spec.Plan{ID: "gold"}},
@@ -133,6 +135,10 @@ func TestDecideUpdate(t *testing.T) {
 		"LegacyBothStatus": {reason: "Which delays no status.", change: func(c *updateFacts) {
 			c.UpdatesOnlyStatus, c.SentAlready, c.Desired.Plan.ID, c.Token, c.Desired.Status = true, true, "silver", token.Changed, "REVOKED"
 		}, want: decision{Action: actionStatus, Problem: legacyProblem(true, token.Changed, "")}},
+		"LegacyHeld": {reason: "A resumption waits for an unknown token, and needs no policy if a replacement is allowed.", change: holdsResumption(""),
+			want: decision{Problem: rules.Problemf(v1alpha1.ReasonLegacyGateway, held)}},
+		"LegacyHeldForbidden": {reason: "Otherwise the message says how to allow one.", change: holdsResumption("allow it"),
+			want: decision{Problem: rules.Problemf(v1alpha1.ReasonLegacyGateway, held+" and allow it")}},
 		"LegacyUnknown":    {reason: "A token of which nothing is known is not sent there.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Token = true, token.Unknown }, want: decision{}},
 		"LegacyStatus":     {reason: "A status is.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Desired.Status = true, "REVOKED" }, want: decision{Action: actionFull}},
 		"LegacySentBefore": {reason: "What is as it should be is not complained about.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.SentAlready = true, true }, want: decision{}},
@@ -157,6 +163,13 @@ func TestDecideUpdate(t *testing.T) {
 func waitsFor(p *rules.Problem, status string, since time.Duration) func(*updateFacts) {
 	return func(c *updateFacts) {
 		c.Desired.Plan, c.Desired.Status, c.PlanPendingFor = spec.Plan{Problem: p, Pending: true}, status, since
+	}
+}
+
+// holdsResumption resumes a legacy gateway's subscription together with a token that the gateway may lack.
+func holdsResumption(allowToken string) func(*updateFacts) {
+	return func(c *updateFacts) {
+		c.UpdatesOnlyStatus, c.Observed.Status, c.Token, c.HoldsResumption, c.AllowToken = true, "REVOKED", token.Unknown, true, allowToken
 	}
 }
 

@@ -23,6 +23,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -37,12 +38,23 @@ func CheckIgnored(updatesOnlyStatus, planKept bool, t token.State, allowToken st
 	return nil
 }
 
-// PlanNeedsToken is the problem of a new plan on a legacy gateway, if the subscription's token is unknown. The way that
-// keeps the token comes first, because an imported subscription's callers do not read the connection Secret.
+// PlanNeedsToken is the problem of a new plan on a legacy gateway, if the provider does not know the token. The way
+// that keeps the token comes first, because the callers of an imported Subscription do not read the connection Secret.
+// The check precedes the policy, because AllowDowntime would put a mistyped token in place of the customer's.
 func PlanNeedsToken() *rules.Problem {
-	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change the plan of a subscription, and the provider cannot recreate the subscription without knowing its token for certain; "+
-		"to keep the token, %s; then name a Secret with exactly that token in spec.forProvider.subscriptionTokenSecretRef, and set spec.replacementPolicy to AllowDowntime. "+
-		"Otherwise restore the plan in the spec, or allow a replacement and rotate the token, which ends the callers' current token", secrets.AdviseConfirmation)
+	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change the plan in place, and the provider does not know the token; "+
+		"to keep the token, %s; then name its Secret in subscriptionTokenSecretRef, and set replacementPolicy to AllowDowntime. "+
+		"Otherwise restore the plan, or allow a replacement and rotate the token, which ends the current one", secrets.AdviseConfirmation)
+}
+
+// heldResumptionProblem is the problem of a resumption that waits for a token which a legacy gateway may lack.
+func heldResumptionProblem(allowToken string) *rules.Problem {
+	replace := "put a new token there"
+	if allowToken != "" {
+		replace += " and " + allowToken
+	}
+	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change the token of a subscription, and the provider does not know whether it has the token in the Secret; "+
+		"restore the connection Secret's token there, or %s", replace)
 }
 
 func legacyProblem(planDiffers bool, t token.State, allowToken string) *rules.Problem {
@@ -60,12 +72,16 @@ func legacyProblem(planDiffers bool, t token.State, allowToken string) *rules.Pr
 	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change %s of a subscription; %s, or %s", what, allow, undo)
 }
 
-// adviseReplacement returns the advice for a new token, should a legacy gateway ignore it, and "" for any other token.
+// adviseReplacement says what a legacy gateway needs for a new token. It returns "" if the spec has no such token, or
+// if a resumption waits and the spec already allows a replacement.
 func (u *Updater) adviseReplacement(in spec.Inputs, t token.Token) string {
-	if t.State != token.Changed {
-		return ""
+	switch {
+	case t.State == token.Changed:
+		return secrets.AdviseReplacement(u.CR, in)
+	case t.HoldsResumption && !replaceable.OnRequest(u.CR):
+		return replaceable.Advice(u.CR)
 	}
-	return secrets.AdviseReplacement(u.CR, in)
+	return ""
 }
 
 // ForgetIgnored drops the record of an ignored update, once the gateway has the token in another way.
