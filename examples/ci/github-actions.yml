@@ -1,5 +1,8 @@
 # A GitHub workflow that comments on a pull request with what it would do at the gateway, and fails
-# if that is harmful. See docs/plugin.md#check-a-pull-request.
+# if that is harmful. It checks both folders that ../gitops deploys.
+# See docs/gitops.md#check-pull-requests.
+#
+# If the result is intended, add the label accept-diff. After a further push, remove it and add it again.
 #
 # The runner must reach the cluster and the gateway, and have kubectl-apiplatform and gh on its PATH.
 # It must be version 2.327.1 or later, because the checkout action runs on Node 24.
@@ -9,7 +12,8 @@ name: API gateway
 
 on:
   pull_request:
-    paths: ["apis/**"]
+    types: [opened, reopened, synchronize, labeled]
+    paths: ["production/**"]
 
 permissions:
   contents: read
@@ -29,15 +33,18 @@ jobs:
     - name: Compare
       env:
         KUBECONFIG_READER: ${{ secrets.KUBECONFIG_READER }}
+        ACCEPTED: ${{ github.event.label.name == 'accept-diff' }}
       shell: bash
       run: |
         base=$(mktemp -d -p "$RUNNER_TEMP")
         git archive HEAD^1 | tar -x -C "$base"
-        mkdir -p apis "$base/apis"
+        mkdir -p production "$base/production"
         export KUBECONFIG="$RUNNER_TEMP/kubeconfig"
         (umask 077 && printenv KUBECONFIG_READER >"$KUBECONFIG")
-        kubectl-apiplatform diff -f apis --base "$base/apis" \
-          --fail-on refused,conflict,delete,suspend,open -o markdown >"$RUNNER_TEMP/comment.md"
+        fail_on=refused,conflict,delete,replace,suspend,open
+        if [ "$ACCEPTED" = true ]; then fail_on=refused; fi
+        kubectl-apiplatform diff -f production --base "$base/production" \
+          --fail-on "$fail_on" -o markdown >"$RUNNER_TEMP/comment.md"
     - name: Comment
       if: ${{ !cancelled() }}
       env:

@@ -4,6 +4,9 @@
 # A file that Argo CD cannot read stops its whole Application. Subscriptions, keys and accesses
 # therefore have their own, so that a faulty API does not delay a revocation.
 #
+# Both prune, so check each pull request, as ../ci/github-actions.yml does. Argo CD prunes before
+# it applies, so rename a resource in two commits: add the new manifest, and then remove the old one.
+#
 # Do not add ServerSideDiff=true, Replace=true or sync waves, and do not ignore differences
 # under /spec. Each of them can hold a revocation back, or undo it.
 #
@@ -29,8 +32,8 @@ spec:
   syncPolicy:
     automated:
       selfHeal: true
-      # Removing a manifest from Git deletes neither the resource nor its gateway object.
-      prune: false
+      # Removing a manifest from Git deletes its resource, which ends the calls of an API.
+      prune: true
     retry:
       # A new commit takes the place of one that fails. By default, it waits for all retries.
       refresh: true
@@ -66,7 +69,9 @@ spec:
   syncPolicy:
     automated:
       selfHeal: true
-      prune: false
+      # Removing a manifest from Git ends its token or key. Without pruning, that would keep
+      # working, and no rename would finish.
+      prune: true
     retry:
       refresh: true
       limit: 5

@@ -4,7 +4,7 @@
 #   kubectl -n argocd patch configmap argocd-cm --patch-file examples/gitops/argocd.yaml
 #
 # If argocd-cm already has the key resource.customizations, copy its entries into this file first.
-# The Applications are in argocd-applications.yaml. See docs/gitops.md.
+# The Applications are in argocd-applications.yaml. See docs/gitops-reference.md#argo-cd.
 #
 # Argo CD's built-in check for *.crossplane.io reads only Ready and Synced. These checks follow
 # kstatus, as Helm and Flux do: they read status.observedGeneration, Stalled, Reconciling and Ready.

@@ -1,9 +1,11 @@
 # Two Kustomizations for Flux 2.5 or later. Flux waits until the gateway has every resource, and
-# fails on an error that needs your action. It needs no rule for that: see docs/gitops.md.
+# fails on an error that needs your action. It needs no rule for that: see docs/health.md.
 # The rules below cover only the states that a resource's conditions cannot show.
 #
 # While Flux waits, it applies no further commit of that Kustomization. Subscriptions, keys and
 # accesses therefore have their own, so that a blocked API does not delay a revocation.
+#
+# Both prune, so check each pull request, as ../ci/github-actions.yml does. See docs/gitops.md.
 #
 # Never set force: true. Flux would delete a live subscription over a typing mistake.
 #
@@ -23,8 +25,10 @@ spec:
     name: apis
   # Everything but Subscriptions, ApiKeys and APIAccesses.
   path: ./production/apis
-  # Removing a manifest from Git deletes neither the resource nor its gateway object.
-  prune: false
+  # Removing a manifest from Git deletes its resource, which ends the calls of an API.
+  prune: true
+  # By default, deleting this Kustomization would prune all its resources.
+  deletionPolicy: Orphan
   wait: true
   healthCheckExprs:
   # Without a rule, a new APIProduct counts as healthy until Crossplane has given it a status,
@@ -54,7 +58,10 @@ spec:
     name: apis
   # Subscriptions, ApiKeys and APIAccesses, and the Secrets with your own tokens and keys.
   path: ./production/subscriptions
-  prune: false
+  # Removing a manifest from Git ends its token or key. Without pruning, that would keep
+  # working, and no rename would finish.
+  prune: true
+  deletionPolicy: Orphan
   wait: true
   healthCheckExprs:
   # The annotation rotate-token does not change metadata.generation, so these two rules wait until

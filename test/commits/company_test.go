@@ -84,7 +84,7 @@ func newCompany(t *testing.T) company {
 }
 
 // exampleGate is the --fail-on of examples/ci/github-actions.yml.
-const exampleGate = "refused,conflict,delete,suspend,open"
+const exampleGate = "refused,conflict,delete,replace,suspend,open"
 
 // companyCommits returns the commits that always meet the company, and not only in a comparison.
 func companyCommits(t *testing.T) map[string]commit {
