@@ -1,6 +1,6 @@
 # An APIAccess with the team's own token and a requested subscription ID. The Secret
 # mobile-app-access receives a copy of the token, with the subscription ID and the URL.
-# Editing the Secret mobile-app-token rotates the token. Gateways before 2026.10.0 assign
+# Editing the Secret mobile-app-own-token rotates the token. Gateways before 2026.10.0 assign
 # their own ID.
 #
 # The product must allow own tokens first:
@@ -9,7 +9,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   namespace: default
-  name: mobile-app-token
+  name: mobile-app-own-token
 stringData:
   token: replace-me-with-something-long-and-random
 ---
@@ -24,7 +24,7 @@ spec:
   api: v2
   plan: gold
   application: mobile-app
-  externalRefId: books-mobile-app
+  externalRefId: shelf-mobile-app
   tokenSecretRef:
-    name: mobile-app-token
+    name: mobile-app-own-token
   secretName: mobile-app-access

@@ -5,16 +5,16 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:
   namespace: default
-  name: payments
+  name: invoices
 spec:
   adoptionPolicy: Takeover
   forProvider:
-    displayName: Payments
+    displayName: Invoices
     version: v2.0
-    context: /payments
+    context: /invoices
     upstream:
       main:
-        url: https://payments.example.org
+        url: https://invoices.example.org
     operations:
     - method: POST
-      path: /payments
+      path: /invoices

@@ -2,18 +2,20 @@
 # own secrets and environment variables. A changed gateway secret takes effect only when
 # the API is next updated; credential.yaml takes the value from a Secret, and follows it.
 #
+# This example needs ../managedsecret/weather-key.yaml.
+#
 # Use expressions only in policies. In a backend's URL, a path, a host or a timeout, they
 # break the API's routes at each restart of the gateway's controller.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:
   namespace: default
-  name: weather
+  name: radar
 spec:
   forProvider:
-    displayName: Weather
+    displayName: Radar
     version: v1.0
-    context: /weather
+    context: /radar
     upstream:
       main:
         url: http://weather.example.org
@@ -29,4 +31,4 @@ spec:
             value: '{{ env "WEATHER_REGION" | default "eu" }}'
     operations:
     - method: GET
-      path: /forecast
+      path: /images

@@ -66,7 +66,7 @@ func prerequisites(t *testing.T) map[string]commit {
 
 		"restapi/full.yaml":     {history: needs(plans, "subscriptionplan/simple.yaml")},
 		"restapi/import.yaml":   {atGateway: addAPI("orders-v1"), notes: []string{"owners"}},
-		"restapi/takeover.yaml": {atGateway: addAPI("payments")},
+		"restapi/takeover.yaml": {atGateway: addAPI("invoices")},
 		"restapi/template.yaml": {history: needs("managedsecret/weather-key.yaml")},
 
 		"subscription/by-reference.yaml":           {history: quickstart},
