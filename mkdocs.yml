@@ -8,25 +8,33 @@ watch: [README.md, test/contract/SPECIFICATION.md, hack/site]
 
 nav:
 - Home: index.md
-- Tutorial:
+- Main path:
   - getting-started.md
+  - concepts.md
+  - install.md
+  - subscriptions.md
+  - commits.md
+  - gitops.md
+  - production.md
+- contents.md
 - Tasks:
-  - Start:
-    - install.md
+  - Install:
+    - install-options.md
     - connect.md
-    - resources.md
-    - subscriptions.md
+    - legacy-gateways.md
   - Take over:
     - adopt.md
     - from-gateway-operator.md
     - import.md
   - Publish:
+    - resources.md
     - backends.md
     - graphql.md
     - ai-gateway.md
     - agents.md
     - retire.md
   - Protect:
+    - rotation.md
     - api-keys.md
     - jwt.md
     - mutual-tls.md
@@ -38,21 +46,37 @@ nav:
     - teams.md
     - models.md
     - compositions.md
-  - Operate:
-    - production.md
-    - gitops.md
+  - Deploy:
+    - gitops-reference.md
     - environments.md
+    - health.md
     - programs.md
-    - rotation.md
-    - leaks.md
-    - refused.md
-    - troubleshooting.md
-    - backup.md
-    - move.md
+- Runbooks:
+  - leaks.md
+  - refused.md
+  - troubleshooting.md
+  - backup.md
+  - move.md
+  - Upgrade:
     - upgrade.md
-    - upgrade-gateway.md
-    - uninstall.md
-- Concepts:
+    - upgrade/v0.16.0.md
+    - upgrade/v0.15.0.md
+    - upgrade/v0.14.0.md
+    - upgrade/v0.13.0.md
+    - upgrade/v0.12.0.md
+    - upgrade/v0.11.0.md
+    - upgrade/v0.10.0.md
+    - upgrade/v0.9.0.md
+    - upgrade/v0.8.0.md
+    - upgrade/v0.7.0.md
+    - upgrade/v0.6.0.md
+    - upgrade/v0.5.0.md
+    - upgrade/v0.4.0.md
+    - upgrade/v0.3.0.md
+    - upgrade/v0.2.0.md
+  - upgrade-gateway.md
+  - uninstall.md
+- Background:
   - guarantees.md
   - security.md
   - performance.md
@@ -62,7 +86,6 @@ nav:
   - glossary.md
   - annotations.md
   - conditions.md
-  - health.md
   - self-service-reference.md
   - plugin.md
   - operations.md

@@ -1,7 +1,7 @@
 # Move the subscription in by-reference.yaml to another plan. Its token stays the same.
 # On gateways before 2026.10.0, the provider deletes the subscription and creates it again
 # with a new ID, so calls can be refused for a few seconds.
-# See docs/rotation.md#change-the-plan.
+# See docs/resources.md#change-the-plan.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:

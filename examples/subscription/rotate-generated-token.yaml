@@ -1,7 +1,7 @@
 # Rotate the generated token of generated-token.yaml. Each new value of the annotation
 # triggers one rotation. The connection Secret gets the new token once the gateway accepts
 # it. On gateways before 2026.10.0, the provider replaces the subscription, which gets a new ID.
-# See docs/rotation.md#rotate-a-token.
+# See docs/subscriptions.md#rotate-a-token.
 #
 #   kubectl annotate gwsub reports --overwrite gateway.apiplatform.crossplane.io/rotate-token="$(date +%s)"
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1

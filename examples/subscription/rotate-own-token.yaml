@@ -1,7 +1,7 @@
 # Rotate your own token (by-reference.yaml) by editing its Secret. Within seconds, the
 # gateway switches from the old token to the new one. To give consumers more time, set
 # spec.rotation.overlap on the Subscription first, as in rotation.yaml.
-# See docs/rotation.md#rotate-a-token.
+# See docs/subscriptions.md#rotate-a-token.
 apiVersion: v1
 kind: Secret
 metadata:

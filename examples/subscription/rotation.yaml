@@ -1,5 +1,5 @@
 # A generated token that is rotated on a schedule, for an access that expires.
-# See docs/rotation.md#rotate-a-token.
+# See docs/rotation.md#rotate-on-a-schedule.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:

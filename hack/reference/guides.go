@@ -27,9 +27,9 @@ import (
 
 // guides links to the page of the manual that shows how to use a kind.
 var guides = map[string]string{ //nolint:gosec // These are links, not credentials.
-	"RestApi":               "[APIs](../resources.md#apis)",
+	"RestApi":               "[APIs](../subscriptions.md#publish-an-api)",
 	"SubscriptionPlan":      "[Plans](../resources.md#plans)",
-	"Subscription":          "[Subscriptions](../subscriptions.md)",
+	"Subscription":          "[Subscriptions](../subscriptions.md#get-a-token)",
 	"ManagedSecret":         "[Credentials](../credentials.md#managedsecret)",
 	"Mcp":                   "[MCP servers](../ai-gateway.md#mcp-servers)",
 	"LlmProviderTemplate":   "[Templates](../ai-gateway.md#templates)",
@@ -37,8 +37,8 @@ var guides = map[string]string{ //nolint:gosec // These are links, not credentia
 	"LlmProxy":              "[AI gateway](../ai-gateway.md)",
 	"ApiKey":                "[API keys](../api-keys.md)",
 	"Certificate":           "[Certificates](../certificates.md)",
-	"ProviderConfig":        "[Connect a gateway](../connect.md)",
-	"ClusterProviderConfig": "[Connect a gateway](../connect.md)",
+	"ProviderConfig":        "[Connect a gateway](../install.md#connect-a-gateway)",
+	"ClusterProviderConfig": "[Connect a gateway](../install.md#connect-a-gateway)",
 	"APIProduct":            "[Set up self-service](../self-service.md)",
 	"APIAccess":             "[Use a product](../teams.md)",
 }

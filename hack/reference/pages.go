@@ -41,7 +41,7 @@ const indexLegend = "\n## Read the tables\n\n" +
 	"- A field's name is relative to the heading above its table. `list[].field` means a field of each item in a list.\n" +
 	"- The Kubernetes API server fills in the values in the *default* column.\n" +
 	"- The API server rejects a manifest that breaks a rule in the *validation* column. A *required* field is required only if its parent is set.\n" +
-	"- [Gateway versions](connect.md#gateway-versions) explains the limits of gateways before 2026.10.0.\n\n" +
+	"- [Gateways before 2026.10.0](legacy-gateways.md) lack some fields, and cannot change others.\n\n" +
 	"`make generate` writes these pages from the [CRDs](../package/crds), the [XRDs](../package/configuration) and the [examples](../examples). " +
 	"To change a description, edit its source in [apis](../apis) or [hack/configuration](../hack/configuration).\n"
 

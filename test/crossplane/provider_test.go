@@ -150,7 +150,7 @@ spec:
 	})
 
 	w.then("TurnPlansOn", func(w *world) {
-		w.play("docs/install.md#activate-kinds")
+		w.play("docs/install-options.md#activate-kinds")
 		w.served(of("SubscriptionPlan")[0])
 		w.apply(of("SubscriptionPlan")...)
 		w.has(ready, of("SubscriptionPlan")...)
@@ -209,7 +209,7 @@ spec:
 `)
 		w.apply(config, plan)
 		w.says(plan, synced, "examples/cluster/namespaces.yaml")
-		w.play("docs/install.md#allow-namespace-reads")
+		w.play("docs/install-options.md#allow-namespace-reads")
 		w.has(ready, plan)
 		if pod := w.pod(providerName); pod.Restarts != 0 {
 			w.t.Errorf("the provider exited to use the permission: %+v", pod)

@@ -76,7 +76,7 @@ spec:
     {{ with .Values.expiresAt }}expiresAt: {{ quote . }}{{ end }}
 `
 
-// The real Helm, without any configuration, behaves as docs/gitops.md#helm says.
+// The real Helm, without any configuration, behaves as docs/gitops-reference.md#helm says.
 func TestHelm(t *testing.T) {
 	w, ctx := theWorld(t), t.Context()
 	helm, err := controlplane.FindBinary(ctx, "helm")

@@ -78,16 +78,26 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-// The README lists every page of the manual. The reference's index lists the pages of the kinds, and
-// CONTRIBUTING.md those for contributors.
+// mainPath has the pages that a newcomer reads, in their order.
+var mainPath = []string{
+	"README.md", "docs/getting-started.md", "docs/concepts.md", "docs/install.md",
+	"docs/subscriptions.md", "docs/commits.md", "docs/gitops.md", "docs/production.md",
+}
+
+// The README lists the pages of the main path, and docs/contents.md the other pages of the manual. The pages of the
+// kinds, of the upgrades and for contributors have their own lists.
 func TestListed(t *testing.T) {
 	all := pages(t)
 	for name := range all {
-		index := "README.md"
-		switch path.Dir(name) {
-		case "docs/reference":
+		index := "docs/contents.md"
+		switch dir := path.Dir(name); {
+		case name == index || slices.Contains(mainPath, name):
+			index = "README.md"
+		case dir == "docs/reference":
 			index = "docs/reference.md"
-		case "docs/development":
+		case dir == "docs/upgrade":
+			index = "docs/upgrade.md"
+		case dir == "docs/development":
 			index = "CONTRIBUTING.md"
 		}
 		listed := slices.ContainsFunc(all[index].Links, func(l page.Link) bool { return path.Join(path.Dir(index), l.Target) == name })

@@ -272,10 +272,11 @@ func TestBackupHasAllNamespaces(t *testing.T) {
 // See apply in https://github.com/fluxcd/kustomize-controller/blob/v1.9.4/internal/controller/kustomization_controller.go.
 func TestFluxKeepsWhatRecipesWrite(t *testing.T) {
 	for file, command := range map[string]string{
-		"docs/gitops.md":   `kubectl .*patch (?:gwsub|kustomization) `,
-		"docs/api-keys.md": `kubectl .*patch gwkey `,
-		"docs/move.md":     `kubectl .*create .*-f `,
-		"docs/backup.md":   `kubectl .*create .*-f `,
+		"docs/gitops.md":           `kubectl .*patch gwsub `,
+		"docs/gitops-reference.md": `kubectl .*patch kustomization `,
+		"docs/api-keys.md":         `kubectl .*patch gwkey `,
+		"docs/move.md":             `kubectl .*create .*-f `,
+		"docs/backup.md":           `kubectl .*create .*-f `,
 	} {
 		for _, line := range matches(t, file, "("+command+".*)") {
 			if !strings.Contains(line, "--field-manager ") {

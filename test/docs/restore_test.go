@@ -55,14 +55,14 @@ $ undone || test $? = 1`
 	}
 }
 
-// The steps of docs/backup.md return a Subscription to the original subscription, which a revocation then reaches.
+// The steps of docs/legacy-gateways.md return a Subscription to the original subscription, which a revocation then reaches.
 func TestReturnToAdoptedSubscription(t *testing.T) {
 	nightly.Only(t, "a legacy gateway needs another cluster")
 	const api, token = "books-v1", "the-token-that-only-the-customer-has"
 	w := legacyWorld(t)
 	reader, gw := w.backupReader(t), w.box.Emulator
 	typeIn := func(commands string) {
-		reader.Play(t, []page.Block{{Path: "docs/backup.md", Info: "console", Lines: strings.Split("$ "+strings.ReplaceAll(commands, "\n", "\n$ "), "\n")}})
+		reader.Play(t, []page.Block{{Path: "docs/legacy-gateways.md", Info: "console", Lines: strings.Split("$ "+strings.ReplaceAll(commands, "\n", "\n$ "), "\n")}})
 	}
 	awaitSubscriptions := func(want int) {
 		framework.Eventually(t, framework.Wait{Timeout: time.Minute, Interval: 100 * time.Millisecond}, "the customer's subscriptions", func() error {
@@ -93,7 +93,7 @@ spec: {writeConnectionSecretToRef: {name: customer}, forProvider: {apiId: %s, ap
 	restore()
 	awaitSubscriptions(2)
 
-	typeIn(matches(t, "docs/backup.md", "(?s)```sh\n(kubectl delete -f customer.yaml.*?)  # Prints")[0] + " | grep " + original.ID)
+	typeIn(matches(t, "docs/legacy-gateways.md", "(?s)```sh\n(kubectl delete -f customer.yaml.*?)  # Prints")[0] + " | grep " + original.ID)
 	awaitSubscriptions(1)
 	awaitCall(true)
 	typeIn(`kubectl patch -f customer.yaml --type merge -p '{"spec":{"forProvider":{"status":"REVOKED"}}}'`)

@@ -24,6 +24,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -170,6 +171,12 @@ func (a *adoption) openPage() {
 	plugin, err := controlplane.BuildProgram(a.ctx, "kubectl-apiplatform")
 	framework.Must(a.t, err)
 	a.blocks = pages["docs/adopt.md"].RunBy(page.Gateway)
+	// The section on a change of plan sends the reader to another page, for the steps that a legacy gateway needs.
+	detour := pages["docs/legacy-gateways.md"].RunBy(page.Gateway)
+	for i := range detour {
+		detour[i].Anchor = "change-a-plan"
+	}
+	a.blocks = slices.Insert(a.blocks, 1+slices.IndexFunc(a.blocks, func(b page.Block) bool { return b.Anchor == "change-a-plan" }), detour...)
 	a.reader = page.Reader{Dir: a.t.TempDir(), Patience: time.Minute, Longest: 3 * time.Minute, Env: []string{
 		"PATH=" + strings.Join([]string{filepath.Dir(kubectl), filepath.Dir(plugin), os.Getenv("PATH")}, string(os.PathListSeparator)),
 		"HOME=" + a.t.TempDir(), "KUBECONFIG=" + a.ControlPlane.Kubeconfig(),

@@ -72,7 +72,7 @@ func TestReleasedFields(t *testing.T) {
 			case filepath.Base(path) == "status" && was.Default == "" && is.Default == unobserved:
 				// No manifest sets status. Without this default, kstatus called a new resource current.
 			case path == "Subscription/v1alpha1/spec/replacementPolicy" && is.Default == "" && is.Type == was.Type && allowsAll(is.Enum, was.Enum):
-				// With the default Never, a requested rotation left the old token valid. docs/upgrade.md has the step.
+				// With the default Never, a requested rotation left the old token valid. docs/upgrade/v0.14.0.md has the step.
 			case is.Type != was.Type, is.Default != was.Default, !allowsAll(is.Enum, was.Enum):
 				t.Errorf("%s is %+v, was %+v", path, is, was)
 			}
