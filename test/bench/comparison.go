@@ -18,53 +18,79 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"path/filepath"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
-// comparisonUsers is the number of concurrent users in the comparison with the operator.
-const comparisonUsers = 8
+const (
+	// comparisonUsers is the number of concurrent users in the comparison with the operator.
+	comparisonUsers = 8
+	// The operator is measured with its default number of workers, and with one for each user.
+	operatorDefaultWorkers, operatorMoreWorkers = 1, comparisonUsers
+)
 
-// A contender is one of the two programs that the scenario operator compares.
+// A contender is a program, with its settings, that the scenario operator measures.
 type contender struct {
 	name   string
 	start  func(*environment, context.Context) error
 	phases []phase
+	// kind is the program's Subscription, and applied reads such an object.
+	kind    client.Object
+	applied func(client.Object) applied
 }
 
-// runComparison measures the provider and then the operator, so that the two alternate over several runs.
+func providerContender() contender {
+	return contender{
+		name:   "provider",
+		start:  func(e *environment, ctx context.Context) error { return e.startProvider(ctx, defaultPoll) },
+		phases: []phase{createPhase(), planPhase(), tokenPhase(), revokePhase(), deletePhase()},
+		kind:   &v1alpha1.Subscription{}, applied: appliedByProvider,
+	}
+}
+
+// runComparison measures each contender once, so that they alternate over several runs.
 func runComparison(ctx context.Context, b *bench, sc scenario, r *result) error {
-	startProvider := func(e *environment, ctx context.Context) error { return e.startProvider(ctx, defaultPoll) }
-	provider, err := b.measureContender(ctx, sc, contender{"provider", startProvider, phases()})
-	if err != nil {
-		return errors.Wrap(err, "provider")
-	}
-	operator, err := b.measureContender(ctx, sc, contender{"operator", (*environment).startOperator, operatorPhases()})
-	if err != nil {
-		return errors.Wrap(err, "operator")
-	}
-	n := float64(sc.n)
-	r.beside = "operator"
-	for i, p := range phases() {
-		both := func(figure, unit string, of func(burst) float64) {
-			r.compare(p.name+": "+figure, unit, of(provider[i]), of(operator[i]), guard{})
+	contenders := []contender{providerContender(), operatorContender(operatorDefaultWorkers), operatorContender(operatorMoreWorkers)}
+	bursts := make([][]burst, len(contenders))
+	for i, c := range contenders {
+		var err error
+		if bursts[i], err = b.measureContender(ctx, sc, c); err != nil {
+			return errors.Wrap(err, c.name)
 		}
-		both("time", "s", func(b burst) float64 { return b.took.Seconds() })
-		both("gateway requests per object", "", func(b burst) float64 { return float64(len(b.requests)) / n })
-		both("API-server writes per object", "", func(b burst) float64 { return b.writes.total() / n })
-		both("CPU per object, the program", "ms", func(b burst) float64 { return ms(b.provider.CPU) / n })
-		both("CPU per object, API server and etcd", "ms", func(b burst) float64 { return ms(b.cpu.of(apiServerName, etcdName)) / n })
-		both("memory, peak so far", "MiB", func(b burst) float64 { return mebibytes(b.provider.Peak) })
-		r.note("%s, API-server writes of the provider: %s", p.name, provider[i].writes.per(n))
-		r.note("%s, API-server writes of the operator: %s", p.name, operator[i].writes.per(n))
+	}
+	r.beside = "operator"
+	n := float64(sc.n)
+	for i, p := range contenders[0].phases {
+		reportComparison(r, p.name, n, bursts[0][i], bursts[1][i], bursts[2][i])
+		for j, c := range contenders {
+			r.note("%s, %s, gateway requests: %s", p.name, c.name, countBy(bursts[j][i].requests, request.label).per(n))
+			r.note("%s, %s, API-server writes: %s", p.name, c.name, bursts[j][i].writes.per(n))
+		}
 	}
 	return nil
+}
+
+// reportComparison adds two rows for each figure of a phase. The second has the operator with more workers.
+func reportComparison(r *result, phase string, n float64, provider, operator, moreWorkers burst) {
+	add := func(figure, unit string, of func(burst) float64) {
+		r.compare(phase+": "+figure, unit, of(provider), of(operator), guard{})
+		r.compare(fmt.Sprintf("%s: %s, %d workers", phase, figure, operatorMoreWorkers), unit, none(), of(moreWorkers), guard{})
+	}
+	add("time", "s", func(b burst) float64 { return b.took.Seconds() })
+	add("gateway requests per object", "", func(b burst) float64 { return float64(len(b.requests)) / n })
+	add("API-server writes per object", "", func(b burst) float64 { return b.writes.total() / n })
+	add("CPU per object, the program", "ms", func(b burst) float64 { return ms(b.provider.CPU) / n })
+	add("CPU per object, API server and etcd", "ms", func(b burst) float64 { return ms(b.cpu.of(apiServerName, etcdName)) / n })
+	add("memory, peak so far", "MiB", func(b burst) float64 { return mebibytes(b.provider.Peak) })
 }
 
 // measureContender measures all phases with a new gateway and a new control plane.
@@ -87,9 +113,17 @@ func (b *bench) measureContender(ctx context.Context, sc scenario, c contender) 
 		if err := c.start(e, ctx); err != nil {
 			return err
 		}
+		if err := e.tracker.watchEdits(ctx, c.kind, c.applied); err != nil {
+			return err
+		}
 		warmUp, all := e.tenant.subscriptions("warm-up", e.nWarmUp), e.tenant.subscriptions("s", sc.n)
 		for _, p := range c.phases {
 			if _, err := e.runPhase(ctx, p, nil, warmUp); err != nil {
+				return errors.Wrapf(err, "%s, in the warm-up", p.name)
+			}
+			// The operator writes an annotation after its condition. That write must not conflict with its first write for
+			// the next edit, which it does not retry. Measured phases end with a longer wait.
+			if err := e.waitQuiet(ctx, e.quiet/4); err != nil {
 				return err
 			}
 		}
@@ -98,6 +132,9 @@ func (b *bench) measureContender(ctx context.Context, sc scenario, c contender) 
 		}
 		for _, p := range c.phases {
 			measured, err := e.profileBurst(ctx, c.name+"-"+p.name, p, nil, all)
+			if err == nil {
+				err = e.tenant.confirmEdit(ctx, p.state, all)
+			}
 			if err != nil {
 				return errors.Wrap(err, p.name)
 			}

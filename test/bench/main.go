@@ -82,16 +82,24 @@ limitations under the License.
 //	  -gateway-command ./empty-gateway.sh -gateway-url http://127.0.0.1:9090
 //	  -gateway-user admin -gateway-password admin'
 //
-// Eight users create a token Secret and a Subscription each, N in all on ten APIs, and then revoke
-// and delete the Subscriptions. A phase ends as in a burst, and a list of the gateway must confirm
-// it. The two programs take turns, each with default flags, a new control plane and a new gateway.
+// Eight users create a token Secret and a Subscription each, N in all on ten APIs. They then change
+// the plan of each Subscription, put a new token into each Secret, and revoke and delete the
+// Subscriptions. The plan and the token need a gateway that changes them in place.
+//
+// Three contenders take turns, each with a new control plane and a new gateway: the provider with
+// its default flags, the operator with its default of one worker, and the operator with eight. The
+// figures of the last are in the rows that end in "8 workers".
+//
+// A phase ends when the gateway has answered the last write, and a watch shows that the program has
+// reported each change. The gateway must then confirm the phase, outside the measured time: its list
+// has each status and plan, and it refuses a second subscription with each new token.
 //
 // The operator normally installs its own gateway with Helm. The binary in -operator must instead
 // register the gateway in $BENCH_GATEWAY at startup, where it logs in as admin:admin. It needs its
-// own CRDs and those of the Gateway API. To give it a -config, name a script that execs the binary.
+// own CRDs and those of the Gateway API. The benchmark is written for operator 0.11.2.
 //
-// All objects share one namespace, whose Subscriptions the operator lists for each new Secret. A
-// delete ends before the garbage collector has removed the last ProviderConfigUsages.
+// All objects share one namespace, whose Subscriptions the operator lists for each new or edited
+// Secret. A delete ends before the garbage collector has removed the last ProviderConfigUsages.
 //
 // # Reading the results
 //

@@ -35,8 +35,21 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
 )
 
+// operatorTokenAnnotation has the version of the Secret whose token the operator has last sent. See
+// https://github.com/wso2/api-platform/blob/helm-gateway-operator-0.11.5/kubernetes/gateway-operator/internal/controller/subscription_controller.go
+const operatorTokenAnnotation = "gateway.api-platform.wso2.com/last-applied-subscription-token-secret-rv"
+
+func operatorContender(workers int) contender {
+	return contender{
+		name:   fmt.Sprint("operator-", workers),
+		start:  func(e *environment, ctx context.Context) error { return e.startOperator(ctx, workers) },
+		phases: operatorPhases(),
+		kind:   newOperatorSubscription(), applied: appliedByOperator,
+	}
+}
+
 // startOperator starts WSO2's gateway operator in the provider's place, behind the same relays.
-func (e *environment) startOperator(ctx context.Context) error {
+func (e *environment) startOperator(ctx context.Context, workers int) error {
 	if err := e.plane.InstallCRDs(ctx, e.operatorCRDs); err != nil {
 		return errors.Wrap(err, "cannot install -operator-crds")
 	}
@@ -51,8 +64,13 @@ func (e *environment) startOperator(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	// The operator has no flag for its workers, and its environment variables cannot name a setting with an underscore.
+	config := filepath.Join(dir, "config.yaml")
+	if err := os.WriteFile(config, fmt.Appendf(nil, "reconciliation: {max_concurrent_reconciles: %d}\n", workers), 0o600); err != nil {
+		return errors.Wrap(err, "cannot write the operator's configuration")
+	}
 	e.process, err = process.Start(ctx, process.Options{
-		Name: "operator", Path: e.operator, Args: []string{"-metrics-bind-address=0", "-health-probe-bind-address=0"},
+		Name: "operator", Path: e.operator, Args: []string{"-config=" + config, "-metrics-bind-address=0", "-health-probe-bind-address=0"},
 		Env: []string{"KUBECONFIG=" + kubeconfig, "BENCH_GATEWAY=" + e.tenant.origin}, LogPath: filepath.Join(dir, "log"),
 	})
 	return err
@@ -75,31 +93,58 @@ func (s *subscription) forOperator() *unstructured.Unstructured {
 
 // operatorPhases are the provider's phases, on the operator's kind.
 func operatorPhases() []phase {
-	create, revoke, remove := createPhase(), revokePhase(), deletePhase()
+	create, plan, revoke, remove := createPhase(), planPhase(), revokePhase(), deletePhase()
 	create.user = func(e *environment, ctx context.Context, s *subscription) error {
 		o := s.forOperator()
 		o.Object["spec"] = json.RawMessage(fmt.Sprintf(`{"apiId":%q,"applicationId":%q,"subscriptionPlanId":%q,"status":%q,"subscriptionToken":{"valueFrom":{"name":%q,"key":%q}}}`,
 			s.api, s.application(), s.tenant.plans[s.plan], s.status, s.name, v1alpha1.DefaultTokenKey))
 		return errors.Wrapf(e.kube.Create(ctx, o), "cannot create %s", s.key())
 	}
+	plan.user = func(e *environment, ctx context.Context, s *subscription) error {
+		s.plan = 1 - s.plan
+		return e.setOperatorField(ctx, s, "subscriptionPlanId", s.tenant.plans[s.plan])
+	}
 	revoke.user = func(e *environment, ctx context.Context, s *subscription) error {
-		return errors.Wrapf(e.kube.Patch(ctx, s.forOperator(), mergePatch(`{"spec":{"status":%q}}`, gateway.SubscriptionRevoked)), "cannot edit %s", s.key())
+		return e.setOperatorField(ctx, s, "status", gateway.SubscriptionRevoked)
 	}
 	remove.user = func(e *environment, ctx context.Context, s *subscription) error {
 		return errors.Wrapf(e.kube.Delete(ctx, s.forOperator()), "cannot delete %s", s.key())
 	}
-	return []phase{create, revoke, remove}
+	return []phase{create, plan, tokenPhase(), revoke, remove}
+}
+
+// setOperatorField sets a field of the spec.
+func (e *environment) setOperatorField(ctx context.Context, s *subscription, field, value string) error {
+	return errors.Wrapf(e.kube.Patch(ctx, s.forOperator(), mergePatch(`{"spec":{%q:%q}}`, field, value)), "cannot edit %s", s.key())
+}
+
+// programmedOf returns the condition Programmed, or nil. It also reports whether the gateway has the current spec.
+func programmedOf(o *unstructured.Unstructured) (programmed *metav1.Condition, isCurrent bool) {
+	var conditions []metav1.Condition
+	_ = fieldpath.Pave(o.Object).GetValueInto("status.conditions", &conditions) // A new object has no status.
+	programmed = apimeta.FindStatusCondition(conditions, "Programmed")
+	return programmed, programmed != nil && programmed.Status == metav1.ConditionTrue && programmed.ObservedGeneration == o.GetGeneration()
+}
+
+func appliedByOperator(o client.Object) applied {
+	a := applied{tokenVersion: o.GetAnnotations()[operatorTokenAnnotation]}
+	if u, ok := o.(*unstructured.Unstructured); ok {
+		// The operator's status has no plan.
+		if _, isCurrent := programmedOf(u); isCurrent {
+			a.plan, _, _ = unstructured.NestedString(u.Object, "spec", "subscriptionPlanId")
+		}
+	}
+	return a
 }
 
 // operatorChanged records the state of one of the operator's Subscriptions.
 func (t *tracker) operatorChanged(o *unstructured.Unstructured) {
-	var conditions []metav1.Condition
-	_ = fieldpath.Pave(o.Object).GetValueInto("status.conditions", &conditions) // A new object has no status.
-	key, programmed := client.ObjectKeyFromObject(o).String(), apimeta.FindStatusCondition(conditions, "Programmed")
+	programmed, isCurrent := programmedOf(o)
 	if programmed == nil {
 		return
 	}
-	if programmed.Status == metav1.ConditionTrue && programmed.ObservedGeneration == o.GetGeneration() {
+	key := client.ObjectKeyFromObject(o).String()
+	if isCurrent {
 		t.record(key, stateReady)
 		if status, _, _ := unstructured.NestedString(o.Object, "spec", "status"); status == gateway.SubscriptionRevoked {
 			t.record(key, stateRevoked)
