@@ -21,9 +21,11 @@ import (
 	"io"
 	"reflect"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
 )
@@ -32,22 +34,17 @@ import (
 // nothing if the commit leaves its resource alone, and the base has the same problem.
 
 // markProblemsOfBase compares the base too, if a resource that the commit does not touch has a problem.
-func (c *Command) markProblemsOfBase(ctx context.Context, p *preview, results []Result) {
+func (p *preview) markProblemsOfBase(ctx context.Context, results []Result) {
 	if p.change.before == nil {
 		return
 	}
 	touched := p.touched()
 	isCandidate := func(r Result) bool { return r.hasProblem() && !touched.Has(r.String()) && !touched.Has(r.ComposedBy) }
-	if !slices.ContainsFunc(results, isCandidate) {
+	candidates := slices.DeleteFunc(slices.Clone(results), func(r Result) bool { return !isCandidate(r) })
+	if len(candidates) == 0 {
 		return
 	}
-	quiet := *p.env
-	quiet.Log = terminal.NewLog(io.Discard, p.env.Getenv)
-	base, err := c.newPreview(ctx, &quiet, p.change.before)
-	var before []Result
-	if err == nil {
-		before, err = base.run(ctx)
-	}
+	before, err := p.compareBase(ctx, p.bystanders(touched, candidates))
 	if err != nil {
 		p.env.Log.Warnf("the base cannot be compared, so its problems count too: %s", err)
 		return
@@ -61,6 +58,50 @@ func (c *Command) markProblemsOfBase(ctx context.Context, p *preview, results []
 			results[i].InBase, results[i].Notes = true, append(r.Notes, "this problem does not count, because the base has it too")
 		}
 	}
+}
+
+// compareBase returns the results of the base. The bystanders are in its cluster, but are not checked or compared again.
+func (p *preview) compareBase(ctx context.Context, bystanders map[objectName]managedResource) ([]Result, error) {
+	quiet := *p.env
+	quiet.Log = terminal.NewLog(io.Discard, p.env.Getenv)
+	base, err := newPreview(ctx, &quiet, p.gateway, p.cluster, p.stored)
+	if err != nil {
+		return nil, err
+	}
+	for _, mg := range bystanders {
+		base.overlay.put(mg)
+	}
+	before := *p.change.before
+	before.given = slices.DeleteFunc(slices.Clone(before.given), func(m manifest) bool { return m.isResource() && bystanders[m.objectName] != nil })
+	base.change, base.unedited = &before, p.unedited
+	base.applyChange(ctx)
+	base.endpoint, base.options.ClusterID = p.endpoint, p.options.ClusterID
+	return base.run(ctx)
+}
+
+// bystanders returns the Subscriptions and ApiKeys that the commit does not touch, and that need no write. They are
+// most of a large repository, so that comparing them again would nearly double the time of diff.
+func (p *preview) bystanders(touched sets.Set[string], candidates []Result) map[objectName]managedResource {
+	// Only its comparison shows that a resource without a status has an object, which another resource may want too.
+	mayHaveRival := slices.ContainsFunc(candidates, func(r Result) bool {
+		return r.Kind == v1alpha1.SubscriptionKind && !strings.HasSuffix(r.Reason, "Missing")
+	})
+	found := map[objectName]managedResource{}
+	for _, it := range p.items {
+		if _, isCredential := it.mg.(v1alpha1.Credential); !isCredential || it.indirect || it.ComposedBy != "" || touched.Has(it.String()) {
+			continue
+		}
+		if r := it.conclude(); r.Action != Unchanged || r.hasProblem() {
+			continue
+		}
+		stored := p.storedResource(it.name())
+		hasStatus := stored != nil && *stored.CommonStatus().Deployed
+		// An LLM proxy needs the status of its ApiKey. Nothing refers to a Subscription.
+		if hasStatus || it.Kind == v1alpha1.SubscriptionKind && !mayHaveRival {
+			found[it.name().objectName] = it.mg
+		}
+	}
+	return found
 }
 
 // hasProblem is false for an error of the comparison, which may hide any change.

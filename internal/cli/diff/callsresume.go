@@ -79,11 +79,8 @@ func hasSuspendedLeak(mg managedResource) bool {
 
 // waitingFor names the resources outside the files that create their credentials again once a parent is back.
 func (p *preview) waitingFor(parent *item, handle string) (names []string) {
-	if p.stored == nil {
-		return nil
-	}
-	for _, r := range p.stored.Resources {
-		if parentInStatus(r.Managed) != (gateway.APIKeyParent{Kind: gateway.Kind(parent.Kind), Handle: handle}) || !parent.site.has(r) {
+	for _, r := range p.storedByAPI[gateway.APIKeyParent{Kind: gateway.Kind(parent.Kind), Handle: handle}] {
+		if !parent.site.has(r) {
 			continue
 		}
 		name := managedName(string(r.Kind), r)

@@ -29,6 +29,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
 	toolscache "k8s.io/client-go/tools/cache"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -111,7 +112,10 @@ func (o *overlay) List(_ context.Context, list client.ObjectList, opts ...client
 	for _, item := range candidates {
 		object := asObject(item)
 		if (where.Namespace == "" || where.Namespace == object.GetNamespace()) && (where.LabelSelector == nil || where.LabelSelector.Matches(labels.Set(object.GetLabels()))) {
-			items = append(items, object.DeepCopyObject())
+			if !ptr.Deref(where.UnsafeDisableDeepCopy, false) {
+				object = deepCopy(object)
+			}
+			items = append(items, object)
 		}
 	}
 	return apimeta.SetList(list, items)

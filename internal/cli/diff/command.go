@@ -89,7 +89,7 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	if err != nil {
 		return err
 	}
-	c.markProblemsOfBase(ctx, p, results)
+	p.markProblemsOfBase(ctx, results)
 	r := newReport(results)
 	if len(results) == 0 && !files.hasOurs() {
 		env.Log.Warnf("nothing was compared: the files have no managed resource of this provider, and change no composite that controls one")
@@ -167,7 +167,7 @@ func (c *Command) newPreview(ctx context.Context, env *command.Env, files *chang
 			return nil, fmt.Errorf("%w; fix the access to the cluster, or compare without it by --endpoint alone and an empty --kubeconfig", err)
 		}
 	}
-	p, err := newPreview(ctx, env, gw, cluster, stored)
+	p, err := newPreview(ctx, env, gw, newReadCache(cluster), stored)
 	if err != nil {
 		return nil, err
 	}

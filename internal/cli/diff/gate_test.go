@@ -129,6 +129,21 @@ func TestAProblemOfTheBaseFailsNoCommit(t *testing.T) {
 	}
 }
 
+// The comparison of the base leaves out unchanged Subscriptions, but not one that may cause the problem.
+func TestAConflictOfTheBaseFailsNoCommitWithoutCluster(t *testing.T) {
+	gw := startGateway(t, emulator.Options{})
+	gw.AddAPI("books")
+	s, _ := gw.AddSubscription(emulator.Subscription{APIID: "books"}, "SECRET")
+	var manifests string
+	for _, name := range []string{"first", "second"} {
+		manifests += resourceYAML("Subscription", name, s.ID, "writeConnectionSecretToRef: {name: "+name+"}, forProvider: {apiId: books}")
+	}
+	files := writeFolder(t, map[string]string{"a.yaml": manifests})
+	if r := clitest.Run[Command](t, clitest.Options{}, "-f", files, "--base", files, "--endpoint", gw.URL()); r.Code != 0 || !strings.Contains(r.Stdout, "the base has it too") {
+		t.Errorf("got %+v", r)
+	}
+}
+
 // contract: G4
 func TestDiffSaysWhatBecomesOfACredential(t *testing.T) {
 	token := func(name, secret, more string) string {

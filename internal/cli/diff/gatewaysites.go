@@ -21,6 +21,8 @@ import (
 	"fmt"
 	"net/http"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
@@ -46,6 +48,8 @@ type site struct {
 	// plansBefore and offeredBefore are plans and offered as the gateway has them now.
 	plansBefore   []gateway.SubscriptionPlan
 	offeredBefore map[string][]string
+	// leaving has the IDs of the subscriptions that leave their plans.
+	leaving sets.Set[string]
 	// secrets has the lower-case handles of the gateway's secrets, and newSecrets the predicted ones.
 	secrets, newSecrets map[string]bool
 	// policies has the policies that objects at the gateway use.

@@ -116,7 +116,7 @@ func (t *tree) asKubectl(doc *input.Document) (*input.Document, error) {
 	if groupOf(doc) == "" {
 		return doc, nil
 	}
-	read, err := doc.AsKubectl()
+	read, err := t.kubectl.Read(doc)
 	// The change may correct the base, and a folder may have templates.
 	if err != nil && (t.isBase || doc.Found && !concernsDiff(doc.Source)) {
 		return doc, nil
@@ -233,9 +233,20 @@ func (p *preview) readsUnknown(mg managedResource) bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(p.pendingFor(mg))), func(k pendingKeys) bool { return !k.same })
 }
 
+// An admitted resource is a manifest after its merge with the stored resource and the API server's checks.
+type admitted struct {
+	mg           managedResource
+	unknowns     unknowns
+	sameManifest bool
+}
+
 func (p *preview) applyResource(ctx context.Context, m manifest) {
-	object := m.doc.Object()
 	stored := p.storedResource(fullName{v1alpha1.Group, m.objectName})
+	if earlier, ok := p.unedited[m.objectName]; ok {
+		p.addAdmitted(m, earlier, stored)
+		return
+	}
+	object := m.doc.Object()
 	unknown, open := resolveFields(ctx, schema.Of(m.kind), m, object, stored)
 	if stored != nil {
 		if applyKeepsFields(stored, object, func(o fields) { schema.Admit(ctx, o) }) {
@@ -276,9 +287,17 @@ func (p *preview) applyResource(ctx context.Context, m manifest) {
 		mg.SetUID(uuid.NewUUID())
 		mg.SetCreationTimestamp(metav1.NewTime(time.Now()))
 	}
-	p.overlay.put(mg)
-	it := p.add(m.objectName, mg, stored)
-	it.unknowns, it.sameManifest = unknown, stored != nil && (m.asInBase || isLastApplied(stored, m.doc.Object()))
+	p.addAdmitted(m, admitted{mg, unknown, stored != nil && (m.asInBase || isLastApplied(stored, m.doc.Object()))}, stored)
+}
+
+func (p *preview) addAdmitted(m manifest, a admitted, stored managedResource) {
+	p.overlay.put(a.mg)
+	it := p.add(m.objectName, a.mg, stored)
+	it.unknowns, it.sameManifest = a.unknowns, a.sameManifest
+	// Manifests with generateName have no name to tell them apart.
+	if m.asInBase && m.key.Name != "" {
+		p.unedited[m.objectName] = a
+	}
 }
 
 // applyValues puts a Secret or ConfigMap into the overlay, unless the cluster has the same data.

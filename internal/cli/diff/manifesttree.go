@@ -80,6 +80,8 @@ func sortedNames[T any](m map[fullName]T) []fullName {
 // A tree is the files on one side of a change.
 type tree struct {
 	isBase, mayBeEmpty bool
+	// kubectl is shared by both sides.
+	kubectl *input.KubectlReader
 
 	// objects are of all kinds, also those that diff does not compare.
 	objects map[fullName]*input.Document
@@ -119,7 +121,7 @@ type change struct {
 }
 
 func readChange(ctx context.Context, env *command.Env, paths, basePaths []string) *change {
-	c := &change{tree: tree{mayBeEmpty: len(basePaths) > 0, objects: map[fullName]*input.Document{}}, removed: map[fullName]*input.Document{}}
+	c := &change{tree: tree{mayBeEmpty: len(basePaths) > 0, kubectl: &input.KubectlReader{}, objects: map[fullName]*input.Document{}}, removed: map[fullName]*input.Document{}}
 	c.given = c.readManifests(ctx, env, paths)
 	c.leads = slices.Concat(c.given, c.composites)
 	if len(basePaths) == 0 {
@@ -130,7 +132,7 @@ func readChange(ctx context.Context, env *command.Env, paths, basePaths []string
 		env.Log.Warnf("deletions are not shown until the errors above are fixed")
 		return c
 	}
-	base := tree{isBase: true, mayBeEmpty: true, objects: map[fullName]*input.Document{}}
+	base := tree{isBase: true, mayBeEmpty: true, kubectl: c.kubectl, objects: map[fullName]*input.Document{}}
 	before := base.readManifests(ctx, env, basePaths)
 	c.leads = slices.Concat(c.leads, before, base.composites)
 	c.base = base.objects

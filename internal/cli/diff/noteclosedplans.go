@@ -103,13 +103,7 @@ func (s *site) closes(planID, api string) bool {
 
 // subscribersOfClosed names the active subscriptions that stay on some plans, for one API or for all.
 func (p *preview) subscribersOfClosed(ctx context.Context, it *item, api string, planIDs ...string) (names []string) {
-	leaving := sets.New[string]()
-	for _, other := range p.items {
-		moves := (other.action() == Update || other.action() == Replace) && slices.ContainsFunc(other.Changes, func(c Change) bool { return c.Path == pathPlanID })
-		if other.Kind == v1alpha1.SubscriptionKind && other.site == it.site && (moves || other.endsAccess(p.deleted) && !other.endsLeak) {
-			leaving.Insert(other.plan.ID)
-		}
-	}
+	leaving := p.leavingTheirPlans(it.site)
 	listed, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: api})
 	if err != nil {
 		return []string{"(the gateway did not list them)"}
@@ -127,6 +121,21 @@ func (p *preview) subscribersOfClosed(ctx context.Context, it *item, api string,
 		names = append(names, name)
 	}
 	return names
+}
+
+// leavingTheirPlans returns the IDs of a gateway's subscriptions that get another plan, or whose access ends.
+func (p *preview) leavingTheirPlans(s *site) sets.Set[string] {
+	if s.leaving != nil {
+		return s.leaving
+	}
+	s.leaving = sets.New[string]()
+	for _, it := range p.items {
+		moves := (it.action() == Update || it.action() == Replace) && slices.ContainsFunc(it.Changes, func(c Change) bool { return c.Path == pathPlanID })
+		if it.Kind == v1alpha1.SubscriptionKind && it.site == s && (moves || it.endsAccess(p.deleted) && !it.endsLeak) {
+			s.leaving.Insert(it.plan.ID)
+		}
+	}
+	return s.leaving
 }
 
 func (it *item) noteSubscribers(names []string) {

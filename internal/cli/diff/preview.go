@@ -66,6 +66,8 @@ type preview struct {
 	cluster *readCache
 	stored  *inventory.Cluster
 	overlay *overlay
+	// storedByAPI has the stored Subscriptions and ApiKeys by the API in their status.
+	storedByAPI map[gateway.APIKeyParent][]*inventory.Resource
 	// edited has the Secrets and ConfigMaps that the manifests change.
 	edited sets.Set[objectName]
 	// pending has the values that the files do not show, and standIns those that were made up.
@@ -79,7 +81,9 @@ type preview struct {
 	knowsClusterID bool
 
 	change *change
-	items  []*item
+	// unedited has the resources whose manifests the base has too, so that its comparison need not check them again.
+	unedited map[objectName]admitted
+	items    []*item
 	// others are the findings that need no controller.
 	others []*findings
 	// deleted has the resources whose objects are deleted by pruning, their own or their parent's.
@@ -134,11 +138,11 @@ type item struct {
 	leftAPI gateway.APIKeyParent
 }
 
-func newPreview(ctx context.Context, env *command.Env, gw *connect.Gateway, cluster client.Reader, stored *inventory.Cluster) (*preview, error) {
-	p := &preview{env: env, gateway: gw, cluster: newReadCache(cluster), stored: stored, edited: sets.New[objectName]()}
+func newPreview(ctx context.Context, env *command.Env, gw *connect.Gateway, cluster *readCache, stored *inventory.Cluster) (*preview, error) {
+	p := &preview{env: env, gateway: gw, cluster: cluster, stored: stored, edited: sets.New[objectName]()}
 	p.claims = claims{taken: map[claim]string{}, holderIDs: map[claim]string{}, listed: map[claim]bool{}, mayHave: map[claim][]string{}, unread: map[claim]translate.APIKeyRecord{}}
 	p.deleted, p.assumed = sets.New[fullName](), map[assumedID]managedResource{}
-	p.offline, p.edits = map[gatewayObject]bool{}, edits{}
+	p.offline, p.edits, p.unedited = map[gatewayObject]bool{}, edits{}, map[objectName]admitted{}
 	p.sites, p.guessed = map[string]*site{}, sets.New[string]()
 	p.pending, p.standIns, p.unknownLabels = map[objectName][]pendingKeys{}, map[valueRef]bool{}, map[string][]string{}
 	p.overlay = &overlay{below: p.cluster, tables: map[reflect.Type]toolscache.Indexer{}}
@@ -153,8 +157,12 @@ func newPreview(ctx context.Context, env *command.Env, gw *connect.Gateway, clus
 		}
 	}
 	if stored != nil {
+		p.storedByAPI = map[gateway.APIKeyParent][]*inventory.Resource{}
 		for _, r := range stored.Resources {
 			p.overlay.put(r.Managed)
+			if api := parentInStatus(r.Managed); api.Handle != "" {
+				p.storedByAPI[api] = append(p.storedByAPI[api], r)
+			}
 		}
 	}
 	return p, nil

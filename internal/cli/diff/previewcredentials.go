@@ -193,11 +193,15 @@ func (p *preview) readCredentials(ctx context.Context, it *item, api string) {
 		return
 	}
 	p.listed[scope] = true
-	for _, r := range p.stored.Resources {
-		if s, ok := r.Managed.(*v1alpha1.Subscription); string(r.Kind) != it.Kind || !r.Owns || p.deleted.Has(managedName(it.Kind, r)) || !it.site.has(r) || ok && translate.APINameInStatus(s) != api {
-			continue
+	// A key must be unique at the gateway, and a token only among those of its API.
+	others := p.stored.Resources
+	if it.Kind == v1alpha1.SubscriptionKind {
+		others = p.storedByAPI[gateway.ParseAPIName(api)]
+	}
+	for _, r := range others {
+		if string(r.Kind) == it.Kind && r.Owns && !p.deleted.Has(managedName(it.Kind, r)) && it.site.has(r) {
+			p.readCredential(ctx, it, r, api)
 		}
-		p.readCredential(ctx, it, r, api)
 	}
 }
 

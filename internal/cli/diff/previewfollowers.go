@@ -20,6 +20,8 @@ import (
 	"context"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
@@ -121,10 +123,15 @@ func (p *preview) checkSoftDeletedAPI(ctx context.Context, it *item) {
 	it.refusePart(string(reason), remedy.OnSoftDeleted(api))
 }
 
-// losesItsAPI reports whether the change soft-deletes the API that has a stored resource's token or key.
-func (d *deletions) losesItsAPI(r *inventory.Resource) bool {
-	api := parentInStatus(r.Managed)
-	return len(d.offline) > 0 && api.Handle != "" && slices.ContainsFunc(d.pruned, func(it *item) bool {
-		return it.softDeleted && it.asParent() == api && it.site.has(r)
-	})
+// onSoftDeletedAPIs returns the stored resources whose token or key is on an API that the change soft-deletes.
+func (d *deletions) onSoftDeletedAPIs() sets.Set[*inventory.Resource] {
+	found := sets.New[*inventory.Resource]()
+	for _, it := range d.pruned {
+		for _, r := range d.storedByAPI[it.asParent()] {
+			if it.softDeleted && it.site.has(r) {
+				found.Insert(r)
+			}
+		}
+	}
+	return found
 }

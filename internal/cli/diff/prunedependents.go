@@ -162,17 +162,18 @@ func (d *deletions) addAffected() {
 		plan, ok := it.mg.(*v1alpha1.SubscriptionPlan)
 		return ok && plan.Status.Deployed && plan.Spec.ForProvider.PlanName != plan.Status.AtProvider.PlanName
 	}))
+	onSoftDeleted, mayTakeOver := d.onSoftDeletedAPIs(), d.mayTakeOver()
 	for _, r := range d.stored.Resources {
 		name := managedName(string(r.Kind), r)
 		var cause string
 		switch {
 		case compared.Has(name) || meta.WasDeleted(r):
 			continue
-		case d.deleted.Has(name) || d.losesItsAPI(r) || onPruned(r.Managed):
+		case d.deleted.Has(name) || onSoftDeleted.Has(r) || onPruned(r.Managed):
 			cause = "it is not in the files, but depends on a resource that is pruned"
 		case onRenamed(r.Managed):
 			cause = "it is not in the files, but depends on a plan that is renamed"
-		case d.mayTakeOver(name, r.Managed):
+		case mayTakeOver(name, r.Managed):
 			cause = "it is not in the files, but names the object of a resource that is pruned"
 		default:
 			continue
@@ -182,13 +183,22 @@ func (d *deletions) addAffected() {
 	}
 }
 
-// mayTakeOver reports whether a pruned resource may pass its object to a resource.
-func (d *deletions) mayTakeOver(name fullName, mg managedResource) bool {
-	id := successor.Claim(mg)
-	return id != "" && slices.ContainsFunc(d.pruned, func(it *item) bool {
-		isSuccessor := d.successors[it] != nil && d.successors[it].GetName() == name.key.Name
-		return it.Kind == name.kind && d.waits(it) && it.Namespace == name.key.Namespace && (it.handle == id || isSuccessor)
-	})
+// mayTakeOver returns the test of whether a pruned resource may pass its object to a resource.
+func (d *deletions) mayTakeOver() func(fullName, managedResource) bool {
+	// An object has its ID in place of a name.
+	objects, successors := sets.New[fullName](), sets.New[fullName]()
+	for _, it := range d.pruned {
+		if d.waits(it) {
+			objects.Insert(nameIn(v1alpha1.Group, it.Kind, it.Namespace, it.handle))
+		}
+		if next := d.successors[it]; next != nil {
+			successors.Insert(nameIn(v1alpha1.Group, it.Kind, it.Namespace, next.GetName()))
+		}
+	}
+	return func(name fullName, mg managedResource) bool {
+		id := successor.Claim(mg)
+		return id != "" && (successors.Has(name) || objects.Has(nameIn(name.group, name.kind, name.key.Namespace, id)))
+	}
 }
 
 // dependsOn returns the test of whether a resource refers to one of some items, or has its plan by name or

@@ -22,8 +22,6 @@ import (
 	"maps"
 	"reflect"
 
-	"k8s.io/apimachinery/pkg/util/sets"
-
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
@@ -167,19 +165,28 @@ func (d *deletions) countLeftSubscriptions(ctx context.Context, it *item, holder
 	if it.Kind != v1alpha1.SubscriptionPlanKind && it.Kind != v1alpha1.RestApiKind {
 		return 0
 	}
+	// isSuspended has each subscription that is without a resource after the change.
+	isSuspended := map[string]bool{}
+	for _, user := range d.users[it] {
+		switch holder := holders[user]; {
+		case user.kind != v1alpha1.SubscriptionKind:
+		case holder != nil && holder.softDeleted:
+			isSuspended[user.id] = true
+		case holder == nil, holder.Pruned && holder.action() == Unchanged: // Such a resource orphans it.
+			isSuspended[user.id] = false
+		}
+	}
+	if len(isSuspended) == 0 {
+		return 0 // This spares each pruned plan a pass over all subscriptions.
+	}
 	listed, _ := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{}) // After a failure, the deletion waits.
-	users := sets.New(d.users[it]...)
 	var unowned []gateway.Subscription
 	for _, s := range listed {
-		switch user := it.object(v1alpha1.SubscriptionKind, s.ID); {
-		case !users.Has(user):
-		case holders[user] == nil:
+		if suspended, ok := isSuspended[s.ID]; ok {
+			if suspended {
+				s.Status = gateway.SubscriptionInactive
+			}
 			unowned = append(unowned, s)
-		case holders[user].softDeleted:
-			s.Status = gateway.SubscriptionInactive
-			unowned = append(unowned, s)
-		case holders[user].Pruned && holders[user].action() == Unchanged:
-			unowned = append(unowned, s) // Its resource orphans it.
 		}
 	}
 	if left, _ := irreplaceable.AreLeftovers(ctx, d.overlay, it.connection, unowned); !left {

@@ -18,29 +18,54 @@ package input
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 
 	"go.yaml.in/yaml/v4"
 	kubeyaml "sigs.k8s.io/yaml"
 )
 
-// AsKubectl returns a manifest with the values that kubectl's library reads, and the lines of the file. That library
+// A KubectlReader reads each text once with kubectl's library, since two versions of a repository have mostly the
+// same documents. The zero value is ready for use.
+type KubectlReader struct {
+	objects map[string][]*yaml.Node
+}
+
+// Read returns a manifest with the values that kubectl's library reads, and the lines of the file. That library
 // follows YAML 1.1, and so refuses some texts that other tools accept.
-func (d *Document) AsKubectl() (*Document, error) {
+func (k *KubectlReader) Read(d *Document) (*Document, error) {
 	if d.byKubectl == nil {
 		return d, nil
 	}
-	all, err := d.byKubectl()
-	if err != nil {
-		return nil, &Error{File: d.File, Line: err.Line, Cause: err.Cause}
+	all, known := k.objects[d.Source]
+	if !known {
+		var err *Error
+		if all, err = d.byKubectl(); err != nil {
+			return nil, &Error{File: d.File, Line: err.Line, Cause: err.Cause}
+		}
+		if k.objects == nil {
+			k.objects = map[string][]*yaml.Node{}
+		}
+		k.objects[d.Source] = all
 	}
 	if d.index >= len(all) {
 		return nil, d.Errorf("", "kubectl cannot read this item of the list; put it into a document of its own")
 	}
 	read := *d
-	read.Root = all[d.index]
+	if read.Root = all[d.index]; known {
+		read.Root = copyOf(read.Root) // The earlier document keeps its lines.
+	}
 	copyLines(read.Root, d.Root, d.Root.Line)
 	return &read, nil
+}
+
+// copyOf copies a tree without aliases.
+func copyOf(n *yaml.Node) *yaml.Node {
+	content := slices.Clone(n.Content)
+	for i, child := range content {
+		content[i] = copyOf(child)
+	}
+	return withContent(n, content)
 }
 
 // syntaxError matches the errors of kubectl's library that quote no value.

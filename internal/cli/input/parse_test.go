@@ -19,6 +19,8 @@ package input
 import (
 	"strings"
 	"testing"
+
+	"go.yaml.in/yaml/v4"
 )
 
 func TestSyntaxErrorsNameTheirLine(t *testing.T) {
@@ -33,6 +35,30 @@ func TestSyntaxErrorsNameTheirLine(t *testing.T) {
 	} {
 		if err := firstProblem("f", before+text); err == nil || !strings.HasPrefix(err.Error(), "f:5: ") {
 			t.Errorf("%s: got %v, want line 5", name, err)
+		}
+	}
+}
+
+// A document that has moved is not read again, and each copy keeps its own lines.
+func TestKubectlReaderReadsATextOnce(t *testing.T) {
+	const text = "---\nkind: RestApi\nspec:\n  enabled: yes\n"
+	var k KubectlReader
+	var read []*Document
+	for doc, err := range Parse("a.yaml", text+text) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(read) > 0 {
+			doc.byKubectl = func() ([]*yaml.Node, *Error) { return nil, &Error{Cause: "the text was read again"} }
+		}
+		if doc, err = k.Read(doc); err != nil {
+			t.Fatal(err)
+		}
+		read = append(read, doc)
+	}
+	for i, line := range []int{4, 8} {
+		if doc := read[i]; doc.Line("spec.enabled") != line || doc.Text("spec", "enabled") != "true" {
+			t.Errorf("document %d has %q in line %d, want true in line %d", i, doc.Text("spec", "enabled"), doc.Line("spec.enabled"), line)
 		}
 	}
 }
