@@ -125,6 +125,7 @@ func (d *draft) play(f fate, p pace) {
 	for _, c := range unlinked {
 		ended[c], c.held = true, ""
 	}
+	defer d.noteLeftovers(was, unlinked)
 
 	d.steady = slices.DeleteFunc(slices.Clone(before), func(c call) bool {
 		return c.by == nil || ended[c.by] || d.disturbed[c.by.role] || d.disturbed[c.by.api]
@@ -159,11 +160,43 @@ func (d *draft) play(f fate, p pace) {
 	}
 	d.push(was, p)
 	d.settle()
+	if adopting, stopped := d.adoptLeftPlans(); stopped {
+		d.wantNoNewCalls(before, d.passingCalls(), ended)
+		d.t.Log("the plans get the field that their message names")
+		d.push(adopting, pace{})
+		d.settle()
+	}
 	after := d.passingCalls()
 	d.wantCallsBack(before, after, ended)
 	d.wantNoNewCalls(before, after, ended)
 	d.wantImportsToStopSafely(was, before, after, lost)
 	d.wantGrantedAccess()
+}
+
+// noteLeftovers notes that a prune suspends an imported subscription, and that a later manifest finds it so.
+func (d *draft) noteLeftovers(was revision, unlinked []*caller) {
+	for _, c := range d.callers {
+		pruned := was.resource(c) != nil && d.next.resource(c) == nil || slices.Contains(unlinked, c)
+		if pruned && c.Source == exported && !c.isKey() {
+			c.Standing = foundSuspended
+		}
+	}
+}
+
+// adoptLeftPlans returns the head with the one edit that a revert may ask for: a pruned plan that has stayed at the
+// gateway for its leftovers has no owner there, so its manifest needs an adoptionPolicy.
+func (d *draft) adoptLeftPlans() (adopting revision, stopped bool) {
+	adopting = d.head.clone()
+	for role, o := range adopting.files {
+		plan, isPlan := o.(*v1alpha1.SubscriptionPlan)
+		if !isPlan || d.next.files[role] != nil {
+			continue
+		}
+		if live, _ := d.live(plan).(*v1alpha1.SubscriptionPlan); strings.Contains(live.GetCondition(v1alpha1.TypeApplied).Message, "adoptionPolicy to IfUnique") {
+			plan.Spec.AdoptionPolicy, stopped = v1alpha1.SubscriptionPlanAdoptionIfUnique, true
+		}
+	}
+	return adopting, stopped
 }
 
 // noteMovedAPIs notes that a selector takes no credential to a new API at another URL (S25).

@@ -81,6 +81,8 @@ func TestWholeCommits(t *testing.T) {
 		"SuspendedKeyIsRenamedWithItsAPI": {withKeys(created), []fixedCommit{commitOf(revertedSettled, renameSameTitle, api, suspendCaller, first, renameCallerAndSecret, first)}},
 		"ImportIsLinkedOnlyByItsSecret":   {withTokens(imported), []fixedCommit{commitOf(stays, renameCallerOnly, first), commitOf(revertedSettled, renameCallerAndSecret, first)}},
 		"LeakedTokenFollowsItsAPI":        {withTokens(castCaller{Source: importedWithValue, API: byReference}, created), []fixedCommit{commitOf(stays, "report the value", first), commitOf(stays, retitle, api)}},
+		"PrunedImportWithItsPlan":         {withTokens(imported), []fixedCommit{commitOf(revertedSettled, pruneWithCallers, api, "prune a plan", "bronze")}},
+		"PrunedImportIsResumed":           {withTokens(imported), []fixedCommit{commitOf(revertedSettled, pruneCaller, first), commitOf(revertedSettled, resumeCaller, first)}},
 		"PrunedImport":                    {withTokens(imported), []fixedCommit{commitOf(revertedSettled, pruneCaller, first)}},
 	} {
 		for generation, legacy := range map[string]bool{"Legacy": true, "InPlace": false} {
