@@ -60,7 +60,8 @@ func TestCommits(t *testing.T) {
 	maps.Copy(commits, companyCommits(t))
 	var now map[string]outcome
 	t.Run("Today", func(t *testing.T) { now = deployAll(t, today(t), commits) })
-	if compares {
+	// Without an outcome, as after a failed build, the release's run would take long and differ in everything.
+	if compares && len(now) > 0 {
 		t.Run(old.release, func(t *testing.T) { compare(t, old.release, deployAll(t, old, commits), now) })
 	}
 }
