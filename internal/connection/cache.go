@@ -20,6 +20,7 @@ import (
 	"context"
 	"errors"
 	"reflect"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -78,6 +79,19 @@ func (l ReadOptions) Fresh() ReadOptions {
 	l.Urgent, l.MaxAge = true, time.Nanosecond
 	return l
 }
+
+// maxSharedAge limits the age of a shared list that can miss another client's change with lasting effect.
+const maxSharedAge = 3 * time.Second
+
+// recent limits the lists that a read of a burst shares to those of the last few seconds.
+func (g *Gateway) recent(l ReadOptions) ReadOptions {
+	if !l.Since.IsZero() {
+		l.Since = latest(l.Since, g.gate.pool.o.Now().Add(-maxSharedAge))
+	}
+	return l
+}
+
+func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
 // IsFresh reports whether a read is fresh or live.
 func (l ReadOptions) IsFresh() bool { return l == l.Fresh() }
@@ -213,6 +227,9 @@ func (c *collection[T]) subscribe(g *Gateway, l ReadOptions) types.NamespacedNam
 	g.gate.pool.subscribers.subscribe(subscriber, o)
 	return l.Subscriber
 }
+
+// allKey selects every object of a collection once.
+const allKey = "all"
 
 // selectShared is gatewaycache.Cache.Select, and returns false if caching is off.
 func (c *collection[T]) selectShared(ctx context.Context, g *Gateway, l ReadOptions, key string) ([]*T, bool) {

@@ -111,5 +111,15 @@ func (c *gatewayClock) read(now time.Time, application string) (time.Time, bool)
 			return atGateway, false
 		}
 	}
-	return atGateway, c.creates >= burstCreates && since < burstGap && !c.createdAt.IsZero()
+	return atGateway, c.inBurstLocked(now) && !c.createdAt.IsZero()
+}
+
+func (c *gatewayClock) inBurst(now time.Time) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.inBurstLocked(now)
+}
+
+func (c *gatewayClock) inBurstLocked(now time.Time) bool {
+	return c.creates >= burstCreates && now.Sub(c.answeredAt) < burstGap
 }

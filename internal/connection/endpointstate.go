@@ -63,6 +63,27 @@ type endpointState struct {
 	message    string
 	gatewayID  string
 	generation Generation
+	// written has the end of the provider's last write of each kind.
+	written map[gateway.Kind]time.Time
+}
+
+func (s *endpointState) noteWrite(c gateway.Call) {
+	if !c.Verb.Writes() {
+		return
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.written == nil {
+		s.written = map[gateway.Kind]time.Time{}
+	}
+	s.written[c.Kind] = s.now()
+}
+
+// currentSince returns the time after which a list of a kind is recent, and has all of the provider's writes.
+func (s *endpointState) currentSince(kind gateway.Kind) time.Time {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return latest(s.now().Add(-maxSharedAge), s.written[kind])
 }
 
 // wait returns the rest of a pending Retry-After, or zero, and the message for skipped calls.

@@ -158,7 +158,7 @@ type gate struct {
 	apiCensus apiCensus
 	search    secretSearch
 	sizeLimit knownLimit
-	// listed has the lists of subscriptions by filter and a table of artifacts by kind, if
+	// listed has the plans, the lists of subscriptions by filter and a table of artifacts by kind, if
 	// Options.Snapshot is true.
 	listed sync.Map
 	// succeeded is true once any call has succeeded.
@@ -205,6 +205,7 @@ func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 		l.noteGone(c, o.Err)
 		l.endpoint.events.record(c, o.Err, l.pool.o.Now())
 		l.endpoint.documents.record(c, o.Err, l.pool.o.Now())
+		l.endpoint.noteWrite(c)
 		storeRoutes(o)
 		e := gateway.AsError(o.Err)
 		v, message := livenessOf(e)

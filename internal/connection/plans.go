@@ -18,6 +18,7 @@ package connection
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
@@ -37,9 +38,6 @@ const (
 	// planIDByName serves Subscriptions. It has only the ID, so that an edit of a plan enqueues none.
 	planIDByName = "id/"
 )
-
-// allPlans selects every plan once.
-const allPlans = "all"
 
 func isPlanName(key string) bool { return strings.Contains(key, "/") }
 
@@ -70,7 +68,7 @@ var plans = &collection[keyedPlan]{
 				if isPlanName(p.key) {
 					return nil
 				}
-				return []string{allPlans}
+				return []string{allKey}
 			},
 		}
 	},
@@ -94,6 +92,18 @@ func (g *Gateway) ObserveSubscriptionPlanByName(ctx context.Context, l ReadOptio
 // Subscription. The Subscription is enqueued when the name moves to another plan or disappears.
 func (g *Gateway) ObservePlanID(ctx context.Context, l ReadOptions, name string) (string, error) {
 	l.byReferrer = true
+	if endpoint := g.gate.endpoint; l.IsFresh() && endpoint.clock.inBurst(endpoint.now()) {
+		// Creates that arrive one by one would each list the plans. A recent list may lack a new plan, so only a match counts.
+		recent := l
+		if since := endpoint.currentSince(gateway.KindSubscriptionPlan); l.Since.IsZero() || since.Before(l.Since) {
+			recent.Since = since
+		}
+		if p, err := g.observePlan(ctx, recent, planIDByName+name); p != nil {
+			return p.ID, nil
+		} else if err != nil {
+			return "", err
+		}
+	}
 	p, err := g.observePlan(ctx, l, planIDByName+name)
 	if p == nil {
 		return "", err
@@ -101,7 +111,27 @@ func (g *Gateway) ObservePlanID(ctx context.Context, l ReadOptions, name string)
 	return p.ID, nil
 }
 
+// ListSubscriptionPlans lists the plans. Each Subscription may read that list, so a snapshot keeps it decoded.
+func (g *Gateway) ListSubscriptionPlans(ctx context.Context) ([]gateway.SubscriptionPlan, error) {
+	kept, _ := g.gate.listed.Load(plans)
+	if listed, ok := kept.([]gateway.SubscriptionPlan); ok {
+		return slices.Clone(listed), nil
+	}
+	listed, err := g.Client.ListSubscriptionPlans(ctx)
+	if err == nil && g.gate.pool.o.Snapshot {
+		g.gate.listed.Store(plans, slices.Clone(listed))
+	}
+	return listed, err
+}
+
 func (g *Gateway) observePlan(ctx context.Context, l ReadOptions, key string) (*gateway.SubscriptionPlan, error) {
+	if name, ok := strings.CutPrefix(key, planIDByName); ok && g.gate.pool.o.Snapshot {
+		listed, err := g.ListSubscriptionPlans(ctx)
+		if i := slices.IndexFunc(listed, func(p gateway.SubscriptionPlan) bool { return p.PlanName == name }); i >= 0 {
+			return &listed[i], nil
+		}
+		return nil, err
+	}
 	p, err := plans.get(ctx, g, l, key)
 	if p == nil {
 		return nil, err
@@ -111,7 +141,7 @@ func (g *Gateway) observePlan(ctx context.Context, l ReadOptions, key string) (*
 
 // SharedPlans lists the plans, or takes them from a burst's shared list.
 func (g *Gateway) SharedPlans(ctx context.Context, l ReadOptions) ([]gateway.SubscriptionPlan, error) {
-	shared, ok := plans.selectShared(ctx, g, l, allPlans)
+	shared, ok := plans.selectShared(ctx, g, l, allKey)
 	if !ok {
 		return g.ListSubscriptionPlans(ctx)
 	}

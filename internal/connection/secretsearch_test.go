@@ -130,3 +130,75 @@ func TestSharedSearchFindsNewUsers(t *testing.T) {
 		})
 	}
 }
+
+// contract: A10, K5
+func TestManagedSecretsShareASearch(t *testing.T) {
+	wantLinear(t, func(w *burstFixture, names []string) {
+		w.AddSecret("other", "value")
+		w.createAPI("books", translate.SecretExpression("other"))
+		w.beginBurst()
+		for _, name := range names {
+			if documents, err := w.gw.DocumentsBesideSecret(t.Context(), w.read(name), name); err != nil || len(documents) > 0 {
+				t.Fatalf("%s: %d documents: %v", name, len(documents), err)
+			}
+		}
+	})
+}
+
+// contract: A10, K5
+func TestSharedListsServeDeletionsOnlyForSeconds(t *testing.T) {
+	w := newBurstFixture(t)
+	w.AddSecret("key", "value")
+	w.createAPI("books", "")
+	w.beginBurst()
+	found := func() (users, subscribedAPIs int) {
+		documents, err := w.gw.DocumentsBesideSecret(t.Context(), w.read("key"), "key")
+		w.check(err)
+		known, _ := translate.SecretUsers("key", documents)
+		ids, ok := w.gw.SubscribedAPIs(t.Context(), w.read("books"))
+		if !ok {
+			t.Fatal("no list of subscriptions is shared")
+		}
+		return len(known), len(ids)
+	}
+	if users, apis := found(); users+apis > 0 {
+		t.Fatalf("%d users and %d APIs with subscriptions, want none", users, apis)
+	}
+	other := gateway.New(gateway.Options{Endpoint: w.gw.Endpoint()})
+	_, err := other.UpdateRestAPI(t.Context(), "books", apiWithParam("books", translate.SecretExpression("key")))
+	w.check(err)
+	_, err = other.CreateSubscription(t.Context(), gateway.SubscriptionCreate{APIID: "books", SubscriptionToken: "made-by-hand"})
+	w.check(err)
+	w.clock.advance(maxSharedAge)
+	if users, apis := found(); users != 1 || apis != 1 {
+		t.Errorf("%d users and %d APIs with subscriptions, want one of each", users, apis)
+	}
+}
+
+// contract: A10
+func TestSharedArtifacts(t *testing.T) {
+	byHand := func(w *burstFixture) { w.AddAPI("books") }
+	for name, c := range map[string]struct {
+		change      func(w *burstFixture)
+		apis, lists int
+	}{
+		"Unchanged":      {func(*burstFixture) {}, 0, 1},
+		"OwnWrite":       {func(w *burstFixture) { w.createAPI("books", "") }, 1, 2},
+		"SecondsLater":   {func(w *burstFixture) { byHand(w); w.clock.advance(maxSharedAge) }, 1, 2},
+		"LaterReconcile": {func(w *burstFixture) { byHand(w); w.since = w.clock.now() }, 1, 2},
+		"NoBurst":        {func(w *burstFixture) { byHand(w); w.since = time.Time{} }, 1, 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newBurstFixture(t)
+			w.beginBurst()
+			_, err := w.gw.SharedArtifacts(t.Context(), w.read("first"), gateway.KindRestAPI)
+			w.check(err)
+			c.change(w)
+			apis, err := w.gw.SharedArtifacts(t.Context(), w.read("second"), gateway.KindRestAPI)
+			w.check(err)
+			if lists := w.Count(emulator.Match{Kind: emulator.RestAPIs, Lists: true}); len(apis) != c.apis || lists != c.lists {
+				t.Errorf("%d APIs from %d lists, want %d from %d", len(apis), lists, c.apis, c.lists)
+			}
+		})
+	}
+}

@@ -22,6 +22,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -85,7 +87,18 @@ func (g *Gateway) SharedSubscriptionExists(ctx context.Context, l ReadOptions, i
 }
 
 func subscriptionKeys(s *gateway.Subscription) []string {
-	return []string{"application/" + strings.TrimSpace(s.ApplicationID), "api/" + s.APIID}
+	return []string{"application/" + strings.TrimSpace(s.ApplicationID), "api/" + s.APIID, allKey}
+}
+
+// SubscribedAPIs returns the internal IDs of the APIs that have subscriptions, from a burst's shared list that is at
+// most a few seconds old. ok is false if there is no such list.
+func (g *Gateway) SubscribedAPIs(ctx context.Context, l ReadOptions) (_ sets.Set[string], ok bool) {
+	listed, ok := subscriptions.selectShared(ctx, g, g.recent(l), allKey)
+	ids := sets.New[string]()
+	for _, s := range listed {
+		ids.Insert(s.APIID)
+	}
+	return ids, ok
 }
 
 // SharedSubscriptions returns an application's subscriptions on an API, from a burst's shared list.

@@ -61,15 +61,25 @@ func OfferedPlans(spec AnySpec) []string {
 type apiIDs struct {
 	mu sync.Mutex
 	m  map[string]string
+	// names is the reverse of m.
+	names map[string]string
 }
 
 func (a *apiIDs) set(name, internalID string) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.m == nil {
-		a.m = map[string]string{}
+		a.m, a.names = map[string]string{}, map[string]string{}
 	}
-	a.m[name] = internalID
+	delete(a.names, a.m[name])
+	a.m[name], a.names[internalID] = internalID, name
+}
+
+// APINameOf returns the APIName whose last create or list has shown an internal ID, or "".
+func (c *Client) APINameOf(internalID string) string {
+	c.apiIDs.mu.Lock()
+	defer c.apiIDs.mu.Unlock()
+	return c.apiIDs.names[internalID]
 }
 
 // InternalID returns the internal ID that the last create or list for an APIName has shown, or "".

@@ -154,6 +154,43 @@ func TestBurstOfAPIs(t *testing.T) {
 	})
 }
 
+// The deleted APIs of a burst share the list of subscriptions, also beside the Subscriptions of another API, whose
+// internal ID a new process knows only from their status. A hand-made customer still keeps its API.
+//
+// contract: A10
+func TestBurstDeletesAPIs(t *testing.T) {
+	for name, handMade := range map[string]bool{"Alone": false, "BesideAHandMadeCustomer": true} {
+		t.Run(name, func(t *testing.T) {
+			in(t, emulator.InPlace, func(t *testing.T, w *world) {
+				w.patient(nil)
+				w.subscribed("elsewhere")
+				var all []resource.Managed
+				for i := range burstSize {
+					all = append(all, w.api(fmt.Sprint("api-", i)))
+					framework.Create(w.t, w.kube, all[i])
+				}
+				w.ready(all...)
+				reads := w.burst(emulator.Subscriptions, func() {
+					if handMade {
+						w.gw.Do(http.MethodPost, "/subscriptions", map[string]string{"apiId": "api-20", "subscriptionToken": "made-by-hand"})
+					}
+					for _, api := range all {
+						framework.Delete(w.t, w.kube, api)
+					}
+				}, func() {
+					for _, api := range all {
+						framework.Gone(w.t, w.kube, patience, api)
+					}
+				})
+				apis, subscriptions := len(w.gw.APIs()), len(w.gw.Subscriptions())
+				if handMade && (apis != 2 || subscriptions != 2) || !handMade && (apis != 1 || reads > burstSize/2) {
+					t.Errorf("%d reads of subscriptions left %d APIs and %d subscriptions", reads, apis, subscriptions)
+				}
+			})
+		})
+	}
+}
+
 // While other requests fill the limit, no further request is sent but a revocation.
 //
 // contract: A4, S23

@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewayidentity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
@@ -224,7 +225,7 @@ func (e *external) ownKeys(ctx context.Context, l location) ([]gateway.APIKey, e
 
 // findOwner completes the facts of a name under which the resource owns no key. It returns the keys whose owner is gone.
 func (e *external) findOwner(ctx context.Context, l *location, f *facts) (orphaned []gateway.APIKey, err error) {
-	if err := e.Target.Identify(ctx, e.Gateway, l.baseline.GatewayID); err != nil {
+	if err := e.Target.Identify(ctx, gatewayidentity.Shared(e.Gateway, e.Read), l.baseline.GatewayID); err != nil {
 		return nil, rules.Unavailable(err)
 	}
 	if f.elsewhere, err = e.isElsewhere(ctx, *l); err != nil {

@@ -78,7 +78,7 @@ func (e *external) create(ctx context.Context, s step) (unknown bool, err error)
 	}
 	defer e.creating.Delete(s.id)
 	// Only an admin may list plans, and only an admin sees the keys of other gateway users.
-	if _, err := e.Gateway.ListSubscriptionPlans(ctx); gateway.LacksRole(err) {
+	if _, err := e.Gateway.SharedPlans(ctx, e.Read); gateway.LacksRole(err) {
 		return false, rules.Problemf(v1alpha1.ReasonRefused, "the %s is not created, because the provider config's gateway user cannot see other users' keys, and could overwrite one; give that user the role admin", s.id)
 	} else if err != nil {
 		return false, e.explain(ctx, s, err)

@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewayidentity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -191,7 +192,7 @@ func (e *external) read(ctx context.Context, mg certificate, how connection.Read
 	if !recorded.exists() || len(f.owned()) > 0 || e.ObserveOnly() {
 		return f, nil
 	}
-	if err := e.Target.Identify(ctx, e.Gateway, recorded.gatewayID); err != nil {
+	if err := e.Target.Identify(ctx, gatewayidentity.Shared(e.Gateway, e.Read), recorded.gatewayID); err != nil {
 		return f, rules.Unavailable(err)
 	}
 	if e.Target.Changed(recorded.record()) {

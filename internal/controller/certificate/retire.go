@@ -148,7 +148,7 @@ func (e *external) atRouter() time.Time {
 // APIs use an upstream CA.
 func (e *external) listUsers(ctx context.Context, bundles []gateway.Certificate, withAcceptAll bool) (handles []string, err error) {
 	for _, kind := range gateway.RoutedKinds() {
-		artifacts, err := e.Gateway.ListArtifacts(ctx, kind)
+		artifacts, err := e.Gateway.SharedArtifacts(ctx, e.Read, kind)
 		if err != nil && !gateway.IsHidden(err) {
 			return nil, rules.Unavailable(err)
 		}

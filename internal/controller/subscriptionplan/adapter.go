@@ -149,8 +149,8 @@ func (a adapter) GetByName(ctx context.Context, read connection.ReadOptions, nam
 	return a.Gateway.ObserveSubscriptionPlanByName(ctx, read, name)
 }
 
-func (a adapter) List(ctx context.Context) ([]gateway.SubscriptionPlan, error) {
-	return a.Gateway.ListSubscriptionPlans(ctx)
+func (a adapter) List(ctx context.Context, read connection.ReadOptions) ([]gateway.SubscriptionPlan, error) {
+	return a.Gateway.SharedPlans(ctx, read)
 }
 
 func (a adapter) Create(ctx context.Context, d desired) (*gateway.SubscriptionPlan, error) {

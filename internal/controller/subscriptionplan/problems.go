@@ -109,6 +109,6 @@ func (a adapter) nameTaken(ctx context.Context, mg *v1alpha1.SubscriptionPlan) *
 }
 
 func (a adapter) anyPlan(ctx context.Context, matches func(gateway.SubscriptionPlan) bool) (bool, error) {
-	listed, err := a.List(ctx)
+	listed, err := a.Gateway.ListSubscriptionPlans(ctx)
 	return slices.ContainsFunc(listed, matches), err
 }

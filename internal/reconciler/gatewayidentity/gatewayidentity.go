@@ -98,7 +98,7 @@ func (t Target) EventPoll() time.Duration { return cmp.Or(t.EventPollInterval, d
 // Identify reads the gateway's current ID from its list of plans. A 404 carries no ID, so it may
 // come from a different gateway than the recorded one, at the same endpoint. A gateway that has
 // no plans, or refuses to list them, stays unidentified.
-func (t *Target) Identify(ctx context.Context, gw planLister, recorded string) error {
+func (t *Target) Identify(ctx context.Context, gw PlanLister, recorded string) error {
 	if t.Accepted || recorded == "" {
 		// The ID would not change any decision.
 		return nil
@@ -118,9 +118,23 @@ func (t *Target) IdentifyFrom(listed []gateway.SubscriptionPlan) {
 	}
 }
 
-// A planLister lists plans, which carry the gateway's ID.
-type planLister interface {
+// A PlanLister lists plans, which carry the gateway's ID.
+type PlanLister interface {
 	ListSubscriptionPlans(ctx context.Context) ([]gateway.SubscriptionPlan, error)
+}
+
+// Shared lets the deletions of a burst share the list that identifies the gateway.
+func Shared(gw *connection.Gateway, read connection.ReadOptions) PlanLister {
+	return sharedPlans{gw, read}
+}
+
+type sharedPlans struct {
+	gateway *connection.Gateway
+	read    connection.ReadOptions
+}
+
+func (p sharedPlans) ListSubscriptionPlans(ctx context.Context) ([]gateway.SubscriptionPlan, error) {
+	return p.gateway.SharedPlans(ctx, p.read)
 }
 
 // Matches reports whether a record is about this gateway: the endpoints are equal, and so are

@@ -36,6 +36,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
@@ -171,10 +172,16 @@ func Attach[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway
 		if name := s.env.Neighbour(observed.Metadata.Annotations[v1alpha1.AnnotationOwner]); name != "" {
 			s.formerOwners = []string{name}
 		}
+		if s.env.Confirming {
+			// This reconcile has just read the secrets, and a write of one has outdated its cached copy.
+			s.env.Read = connection.ReadOptions{Subscriber: s.env.Read.Subscriber}
+		}
 	} else {
 		// A gateway that has lost the artifact may have lost its secrets too. With a cached secret, it
 		// would refuse the create, and the artifact would stay down until the next poll of secrets.
 		s.env.Read = s.env.Read.Fresh()
+		// If a burst's list lacks a secret by mistake, the gateway refuses the secret's create, and nothing is lost.
+		s.env.Read.TrustList = true
 	}
 	if s.err != nil {
 		return desired, s.err

@@ -60,14 +60,18 @@ func (c Credentials) String() string {
 
 // List returns the credentials of an artifact that callers may have. A suspended or revoked subscription counts,
 // because its token can be made to work again.
-func List(ctx context.Context, gw *connection.Gateway, parent gateway.APIKeyParent) (c Credentials, err error) {
-	if c.Subscriptions, err = Subscriptions(ctx, gw, parent); err != nil {
+func List(ctx context.Context, gw *connection.Gateway, parent gateway.APIKeyParent) (Credentials, error) {
+	return Finder{Gateway: gw}.list(ctx, parent)
+}
+
+func (f Finder) list(ctx context.Context, parent gateway.APIKeyParent) (c Credentials, err error) {
+	if c.Subscriptions, err = f.Subscriptions(ctx, parent); err != nil {
 		return c, err
 	}
 	if c.Subscriptions = slices.DeleteFunc(c.Subscriptions, isTokenCheck); !parent.Kind.HasKeys() {
 		return c, nil
 	}
-	keys, err := gw.ListAPIKeys(ctx, parent)
+	keys, err := f.Gateway.ListAPIKeys(ctx, parent)
 	c.Keys = slices.DeleteFunc(translate.WithoutPlaceholders(keys), func(k gateway.APIKey) bool { return k.Held() != "" })
 	return c, err
 }
@@ -92,6 +96,8 @@ type Finder struct {
 	// Endpoint is the gateway's, as status has it.
 	Endpoint string
 	Now      time.Time
+	// Read lets the deletions of a burst share a list of subscriptions. Optional.
+	Read connection.ReadOptions
 }
 
 // A Finding says what the deletion of an artifact would destroy.
@@ -120,7 +126,7 @@ func (f Finder) Find(ctx context.Context, parent gateway.APIKeyParent) (found Fi
 			return found, errors.Wrap(err, "cannot list the Subscriptions and ApiKeys")
 		}
 	}
-	if found.All, err = List(ctx, f.Gateway, parent); err != nil {
+	if found.All, err = f.list(ctx, parent); err != nil {
 		return found, err
 	}
 	var ofSubscriptions, ofKeys owners

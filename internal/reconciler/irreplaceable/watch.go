@@ -21,6 +21,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -35,6 +36,17 @@ import (
 // indexOf finds Subscriptions and ApiKeys by the handle of their artifact. Each kind of artifact adds its own index,
 // because any other kind may be inactive.
 func indexOf(kind gateway.Kind) string { return "credentialOf." + string(kind) }
+
+// indexInternalID finds the applied Subscriptions by the internal ID of their API.
+const indexInternalID = "apiInternalID"
+
+func internalIDOf(o client.Object) []string {
+	// With a problem, the handle in status may come from an edited annotation.
+	if s, ok := o.(*v1alpha1.Subscription); ok && s.GetCondition(v1alpha1.TypeApplied).Status == corev1.ConditionTrue {
+		return []string{s.Status.AtProvider.APIInternalID}
+	}
+	return nil
+}
 
 // handleOf returns the handle of the artifact in a resource's status, if that artifact is of a kind.
 func handleOf(o client.Object, kind gateway.Kind) string {
@@ -74,6 +86,11 @@ func Watch[M resource.ModernManaged](k *scheduling.Kind[M], waiting func(ctx con
 			})
 			if err != nil {
 				return errors.Wrapf(err, "cannot add the index %s", indexOf(kind))
+			}
+		}
+		if kind == gateway.KindRestAPI {
+			if err := indexer.IndexField(ctx, &v1alpha1.Subscription{}, indexInternalID, internalIDOf); err != nil {
+				return errors.Wrapf(err, "cannot add the index %s", indexInternalID)
 			}
 		}
 		return others(ctx, indexer)

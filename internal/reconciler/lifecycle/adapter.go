@@ -63,8 +63,8 @@ type Adapter[M resource.ModernManaged, O, D any] interface {
 type NameAdapter[M resource.ModernManaged, O, D any] interface {
 	Adapter[M, O, D]
 
-	// List reads all objects live.
-	List(ctx context.Context) ([]O, error)
+	// List reads all objects live, or takes them from a burst's shared list.
+	List(ctx context.Context, read connection.ReadOptions) ([]O, error)
 
 	// GetByName returns the object with a name from the shared list, or nil.
 	GetByName(ctx context.Context, read connection.ReadOptions, name string) (*O, error)

@@ -19,6 +19,7 @@ package lifecycle
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strconv"
 	"time"
 
@@ -214,7 +215,7 @@ func (s nameScheme[M, O, D]) readByName(ctx context.Context, mg M, o observation
 		return o, err
 	}
 
-	listed, err := s.adapter.List(ctx)
+	listed, err := s.listObjects(ctx, o)
 	if err != nil || len(listed) == 0 {
 		return o, err
 	}
@@ -239,6 +240,18 @@ func (s nameScheme[M, O, D]) readByName(ctx context.Context, mg M, o observation
 		return s.found(o, object, byName), nil
 	}
 	return o, nil
+}
+
+// listObjects returns all objects. Before a first create, a burst's shared list that lacks the name will do: if that list
+// is stale, the gateway refuses the create, and nothing is lost.
+func (s nameScheme[M, O, D]) listObjects(ctx context.Context, o observation[M, O]) ([]O, error) {
+	if o.baseline == nil && o.attempt == nil && !o.read.Since.IsZero() {
+		listed, err := s.adapter.List(ctx, o.read)
+		if err != nil || !slices.ContainsFunc(listed, func(object O) bool { return s.adapter.Identify(&object).Name == o.key }) {
+			return listed, err
+		}
+	}
+	return s.adapter.List(ctx, o.read.Live())
 }
 
 // madeByAttempt reports whether an object is the result of the resource's pending create. Another

@@ -71,16 +71,17 @@ func (s scope[M]) parent(handle string) gateway.APIKeyParent {
 // nobody can create again. Otherwise it may return a warning to record before the deletion.
 func (s scope[M]) checkCredentials(ctx context.Context, mg M, handle string) (*event.Event, error) {
 	parent := s.parent(handle)
+	finder := irreplaceable.Finder{Kube: s.Kube, Cache: s.Cache, Gateway: s.Gateway, Endpoint: s.Target.Endpoint, Now: s.Now(), Read: s.Read}
 	switch consents := withdrawal.DeletesCredentials(mg); {
 	case !parent.Kind.HasCredentials(), consents && !parent.Kind.TakesSubscriptions():
 		return nil, nil
 	case consents:
 		// The list only serves the warning, so its failure must not block the deletion.
-		listed, _ := s.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: parent.APIName()})
+		listed, _ := finder.Subscriptions(ctx, parent)
 		return warnOfSubscriptions(listed), nil
 	}
 
-	found, err := irreplaceable.Finder{Kube: s.Kube, Cache: s.Cache, Gateway: s.Gateway, Endpoint: s.Target.Endpoint, Now: s.Now()}.Find(ctx, parent)
+	found, err := finder.Find(ctx, parent)
 	if err != nil {
 		keep := keepError{error: fmt.Errorf("the provider cannot tell whether a deletion would destroy tokens or keys that nobody can create again: %w", err)}
 		if !gateway.IsHidden(err) {

@@ -20,7 +20,6 @@ import (
 	"context"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewayidentity"
@@ -48,21 +47,10 @@ func (e *Env) ReadLag(b *record.Baseline) error {
 // ConfirmGone checks that a 404 comes from the recorded gateway.
 func (e *Env) ConfirmGone(ctx context.Context, b *record.Baseline) error {
 	at := e.Target
-	if err := at.Identify(ctx, sharedPlans{e.Gateway, e.Read}, b.GatewayID); err != nil {
+	if err := at.Identify(ctx, gatewayidentity.Shared(e.Gateway, e.Read), b.GatewayID); err != nil {
 		return err
 	}
 	return CheckGateway(b, at)
-}
-
-// sharedPlans lets the deletions of a burst share the list that identifies the gateway, as after the
-// deletion of their API.
-type sharedPlans struct {
-	gateway *connection.Gateway
-	read    connection.ReadOptions
-}
-
-func (p sharedPlans) ListSubscriptionPlans(ctx context.Context) ([]gateway.SubscriptionPlan, error) {
-	return p.gateway.SharedPlans(ctx, p.read)
 }
 
 // CheckGateway refuses a gateway that never had the subscription: its absence there proves nothing,
