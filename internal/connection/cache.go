@@ -20,7 +20,6 @@ import (
 	"context"
 	"errors"
 	"reflect"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -79,19 +78,6 @@ func (l ReadOptions) Fresh() ReadOptions {
 	l.Urgent, l.MaxAge = true, time.Nanosecond
 	return l
 }
-
-// maxSharedAge limits the age of a shared list that can miss another client's change with lasting effect.
-const maxSharedAge = 3 * time.Second
-
-// recent limits the lists that a read of a burst shares to those of the last few seconds.
-func (g *Gateway) recent(l ReadOptions) ReadOptions {
-	if !l.Since.IsZero() {
-		l.Since = latest(l.Since, g.gate.pool.o.Now().Add(-maxSharedAge))
-	}
-	return l
-}
-
-func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
 // IsFresh reports whether a read is fresh or live.
 func (l ReadOptions) IsFresh() bool { return l == l.Fresh() }
@@ -333,6 +319,7 @@ func (o *cacheSet) refresh(ctx context.Context) {
 	wg.Wait()
 	o.routes.refresh(ctx)
 	o.notify.gate.dropOldSearch()
+	o.notify.gate.dropOldArtifacts()
 }
 
 // ages returns the age of each kind's cache, if the cache has subscribers.

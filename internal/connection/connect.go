@@ -185,7 +185,8 @@ func (p *Pool) newGate(e *entry, s settings, m clientConfig, config *tls.Config)
 		limit:     newRequestLimit(m.maxConcurrent, timeout),
 		transport: transportFor(config),
 		routes:    newRouteReader(state.routes, &p.o),
-		search:    secretSearch{turn: make(chan struct{}, 1)},
+		search:    secretSearch{turn: newTurn()},
+		artifacts: artifactSearch{turn: newTurn(), lists: map[gateway.Kind]artifactList{}},
 	}
 	if m.source == v1alpha1.CredentialsOAuth2ClientCredentials {
 		l.tokens = newTokenSource(m, tokenTransport(m, config), timeout, p.o.Now, p.o.Random)

@@ -54,5 +54,6 @@ limitations under the License.
 //   - one list that confirms many 404s: absence.go;
 //   - the routes of all artifacts: routes.go;
 //   - the count of unowned subscriptions: census.go, census_apis.go;
-//   - the search for the users of a gateway secret: secretsearch.go, documentlog.go.
+//   - the search for the users of a gateway secret: secretsearch.go, documentlog.go;
+//   - the search for the users of a certificate: artifactsearch.go. Both searches use sharing.go.
 package connection

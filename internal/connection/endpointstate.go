@@ -79,11 +79,10 @@ func (s *endpointState) noteWrite(c gateway.Call) {
 	s.written[c.Kind] = s.now()
 }
 
-// currentSince returns the time after which a list of a kind is recent, and has all of the provider's writes.
-func (s *endpointState) currentSince(kind gateway.Kind) time.Time {
+func (s *endpointState) lastWrite(kind gateway.Kind) time.Time {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return latest(s.now().Add(-maxSharedAge), s.written[kind])
+	return s.written[kind]
 }
 
 // wait returns the rest of a pending Retry-After, or zero, and the message for skipped calls.

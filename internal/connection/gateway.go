@@ -157,6 +157,7 @@ type gate struct {
 	census    census
 	apiCensus apiCensus
 	search    secretSearch
+	artifacts artifactSearch
 	sizeLimit knownLimit
 	// listed has the plans, the lists of subscriptions by filter and a table of artifacts by kind, if
 	// Options.Snapshot is true.

@@ -91,24 +91,35 @@ func (g *Gateway) ObserveSubscriptionPlanByName(ctx context.Context, l ReadOptio
 // ObservePlanID returns the ID of the plan with a name, or "" if there is none, for a
 // Subscription. The Subscription is enqueued when the name moves to another plan or disappears.
 func (g *Gateway) ObservePlanID(ctx context.Context, l ReadOptions, name string) (string, error) {
-	l.byReferrer = true
-	if endpoint := g.gate.endpoint; l.IsFresh() && endpoint.clock.inBurst(endpoint.now()) {
-		// Creates that arrive one by one would each list the plans. A recent list may lack a new plan, so only a match counts.
-		recent := l
-		if since := endpoint.currentSince(gateway.KindSubscriptionPlan); l.Since.IsZero() || since.Before(l.Since) {
-			recent.Since = since
+	if g.gate.pool.o.Snapshot {
+		// Without a cache, each Subscription would decode and index all plans.
+		listed, err := g.ListSubscriptionPlans(ctx)
+		if i := slices.IndexFunc(listed, func(p gateway.SubscriptionPlan) bool { return p.PlanName == name }); i >= 0 {
+			return listed[i].ID, nil
 		}
-		if p, err := g.observePlan(ctx, recent, planIDByName+name); p != nil {
-			return p.ID, nil
-		} else if err != nil {
-			return "", err
-		}
+		return "", err
 	}
+	l.byReferrer = true
 	p, err := g.observePlan(ctx, l, planIDByName+name)
 	if p == nil {
 		return "", err
 	}
 	return p.ID, nil
+}
+
+// ObservePlanIDForCreate is ObservePlanID for a new subscription. In a burst of creates, a match in a list of the last
+// few seconds will do, unless the provider has written a plan since. Otherwise each create would list the plans.
+func (g *Gateway) ObservePlanIDForCreate(ctx context.Context, l ReadOptions, name string) (string, error) {
+	endpoint, now := g.gate.endpoint, g.gate.pool.o.Now()
+	oldest := latest(now.Add(-maxSharedAge), endpoint.lastWrite(gateway.KindSubscriptionPlan))
+	if sharesMore := l.Since.IsZero() || oldest.Before(l.Since); sharesMore && endpoint.clock.inBurst(now) {
+		recent := l
+		recent.Since = oldest
+		if id, err := g.ObservePlanID(ctx, recent, name); id != "" || err != nil {
+			return id, err
+		}
+	}
+	return g.ObservePlanID(ctx, l, name)
 }
 
 // ListSubscriptionPlans lists the plans. Each Subscription may read that list, so a snapshot keeps it decoded.
@@ -125,13 +136,6 @@ func (g *Gateway) ListSubscriptionPlans(ctx context.Context) ([]gateway.Subscrip
 }
 
 func (g *Gateway) observePlan(ctx context.Context, l ReadOptions, key string) (*gateway.SubscriptionPlan, error) {
-	if name, ok := strings.CutPrefix(key, planIDByName); ok && g.gate.pool.o.Snapshot {
-		listed, err := g.ListSubscriptionPlans(ctx)
-		if i := slices.IndexFunc(listed, func(p gateway.SubscriptionPlan) bool { return p.PlanName == name }); i >= 0 {
-			return &listed[i], nil
-		}
-		return nil, err
-	}
 	p, err := plans.get(ctx, g, l, key)
 	if p == nil {
 		return nil, err

@@ -31,7 +31,7 @@ func (w *burstFixture) subscribeByName(plan string) string {
 	w.t.Helper()
 	w.clock.advance(100 * time.Millisecond)
 	name := fmt.Sprint("s-", len(w.Subscriptions()))
-	id, err := w.gw.ObservePlanID(w.t.Context(), cachedRead(name).Fresh(), plan)
+	id, err := w.gw.ObservePlanIDForCreate(w.t.Context(), cachedRead(name).Fresh(), plan)
 	w.check(err)
 	_, err = w.gw.CreateSubscription(w.t.Context(), gateway.SubscriptionCreate{APIID: "books", SubscriptionPlanID: id, SubscriptionToken: gateway.Secret("token-of-" + name)})
 	w.check(err)

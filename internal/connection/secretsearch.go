@@ -36,11 +36,10 @@ const (
 	maxRereads = 32
 )
 
-// A secretSearch has the lists that the resources of a burst share while they remove secrets or certificates.
+// A secretSearch has the lists that the resources of a burst share while they remove secrets.
 // Each resource would otherwise list all secrets and all artifacts.
 type secretSearch struct {
-	// turn guards the other fields. It is held during requests, so that waiting reconciles share them.
-	turn chan struct{}
+	turn turn
 
 	secrets   []gateway.ManagedSecret
 	secretsAt time.Time
@@ -49,15 +48,6 @@ type secretSearch struct {
 	users    map[routing.ID]secretUser
 	usersAt  time.Time
 	position int
-
-	artifacts map[gateway.Kind]artifactList
-}
-
-// An artifactList is the result of a list that began at a time. Its error says that the kind is hidden.
-type artifactList struct {
-	all   []gateway.AnyArtifact
-	err   error
-	began time.Time
 }
 
 // A secretUser is a document that uses the secrets with some handles, and maybe others.
@@ -71,7 +61,7 @@ type secretUser struct {
 // that were created after the reconcile became due.
 func (g *Gateway) SecretsByHandle(ctx context.Context, l ReadOptions, matches func(handle string) bool) ([]*gateway.ManagedSecret, error) {
 	var listed []gateway.ManagedSecret
-	shared, err := g.shareSearch(ctx, g.recent(l), func(s *secretSearch, oldest time.Time) error {
+	shared, err := g.shareSearch(ctx, l, maxSharedAge, func(s *secretSearch, oldest time.Time) error {
 		if !s.secretsAt.After(oldest) {
 			began := g.gate.pool.o.Now()
 			all, err := g.ListManagedSecrets(ctx)
@@ -94,6 +84,7 @@ func (g *Gateway) SecretsByHandle(ctx context.Context, l ReadOptions, matches fu
 		if !matches(listed[i].Name) {
 			continue
 		}
+		// A list shows each write, such as that of another owner, and is seconds old at most.
 		if secret, err := g.DetailManagedSecret(ctx, &listed[i]); err == nil {
 			found = append(found, secret)
 		} else if !gateway.IsNotFound(err) {
@@ -107,17 +98,17 @@ func (g *Gateway) SecretsByHandle(ctx context.Context, l ReadOptions, matches fu
 // burst, they come from lists that began after the reconcile became due, corrected for all that the
 // provider has written since.
 func (g *Gateway) PossibleSecretUsers(ctx context.Context, l ReadOptions, handles []string) ([]gateway.Document, error) {
-	if users, shared, err := g.sharedSecretUsers(ctx, l, handles); shared {
+	if users, shared, err := g.sharedSecretUsers(ctx, l, maxSearchAge, handles); shared {
 		return users, err
 	}
 	return g.ListDocuments(ctx)
 }
 
-func (g *Gateway) sharedSecretUsers(ctx context.Context, l ReadOptions, handles []string) (found []gateway.Document, shared bool, err error) {
+func (g *Gateway) sharedSecretUsers(ctx context.Context, l ReadOptions, maxAge time.Duration, handles []string) (found []gateway.Document, shared bool, err error) {
 	isWanted := func(used string) bool {
 		return slices.ContainsFunc(handles, func(h string) bool { return strings.EqualFold(h, used) }) // SQL Server ignores case.
 	}
-	shared, err = g.shareSearch(ctx, l, func(s *secretSearch, oldest time.Time) error {
+	shared, err = g.shareSearch(ctx, l, maxAge, func(s *secretSearch, oldest time.Time) error {
 		if err := s.updateUsers(ctx, g, oldest); err != nil {
 			return err
 		}
@@ -131,57 +122,18 @@ func (g *Gateway) sharedSecretUsers(ctx context.Context, l ReadOptions, handles 
 	return found, shared, err
 }
 
-// DocumentsBesideSecret returns all documents, or none if the shared lists of the last few seconds prove that no
+// DocumentsIfSecretMayBeUsed returns all documents, or none if the shared lists of the last few seconds prove that no
 // document may use a secret. Other clients may know the secret's handle, unlike that of a resource's own secret.
-func (g *Gateway) DocumentsBesideSecret(ctx context.Context, l ReadOptions, handle string) ([]gateway.Document, error) {
-	if users, shared, err := g.sharedSecretUsers(ctx, g.recent(l), []string{handle}); shared && len(users) == 0 {
+func (g *Gateway) DocumentsIfSecretMayBeUsed(ctx context.Context, l ReadOptions, handle string) ([]gateway.Document, error) {
+	if users, shared, err := g.sharedSecretUsers(ctx, l, maxSharedAge, []string{handle}); shared && len(users) == 0 {
 		return nil, err
 	}
 	return g.ListDocuments(ctx)
 }
 
-// SharedArtifacts lists the artifacts of a kind. In a burst, it shares a list of the last few seconds that began after
-// the provider's last write of that kind. The caller must not modify the artifacts.
-func (g *Gateway) SharedArtifacts(ctx context.Context, l ReadOptions, kind gateway.Kind) (all []gateway.AnyArtifact, _ error) {
-	shared, err := g.shareSearch(ctx, l, func(s *secretSearch, oldest time.Time) error {
-		list := s.artifacts[kind]
-		if !list.began.After(latest(oldest, g.gate.endpoint.currentSince(kind))) {
-			list.began = g.gate.pool.o.Now()
-			if list.all, list.err = g.ListArtifacts(ctx, kind); list.err != nil && !gateway.IsHidden(list.err) {
-				return list.err
-			}
-			if s.artifacts == nil {
-				s.artifacts = map[gateway.Kind]artifactList{}
-			}
-			s.artifacts[kind] = list
-		}
-		all = list.all
-		return list.err
-	})
-	if !shared {
-		return g.ListArtifacts(ctx, kind)
-	}
-	return all, err
-}
-
-// shareSearch calls use with the turn held, and with the time after which a list must have begun. It
-// returns false if the caller has to make its own lists.
-func (g *Gateway) shareSearch(ctx context.Context, l ReadOptions, use func(s *secretSearch, oldest time.Time) error) (shared bool, _ error) {
-	s, now := &g.gate.search, g.gate.pool.o.Now()
-	// A write without an answer can take effect after any list, so nothing is shared until it no longer can.
-	complete := g.gate.endpoint.documents.completeFrom
-	if l.Since.IsZero() || !g.CachesReads() || now.Before(complete()) {
-		return false, nil
-	}
-	endWait := beginWait(ctx)
-	defer endWait()
-	select {
-	case s.turn <- struct{}{}:
-		defer func() { <-s.turn }()
-	case <-ctx.Done():
-		return true, ctx.Err()
-	}
-	return true, use(s, latest(l.Since, complete(), now.Add(-maxSearchAge)))
+func (g *Gateway) shareSearch(ctx context.Context, l ReadOptions, maxAge time.Duration, use func(s *secretSearch, oldest time.Time) error) (shared bool, _ error) {
+	s := &g.gate.search
+	return g.shareLists(ctx, l, s.turn, maxAge, func(oldest time.Time) error { return use(s, oldest) })
 }
 
 func (s *secretSearch) updateUsers(ctx context.Context, g *Gateway, oldest time.Time) error {
@@ -231,14 +183,9 @@ func (s *secretSearch) add(d gateway.Document) {
 // dropOldSearch frees the lists that are too old to be shared.
 func (l *gate) dropOldSearch() {
 	s := &l.search
-	select {
-	case s.turn <- struct{}{}:
-		defer func() { <-s.turn }()
-	default:
-		return
-	}
-	maps.DeleteFunc(s.artifacts, func(_ gateway.Kind, list artifactList) bool { return l.pool.o.Now().Sub(list.began) > maxSharedAge })
-	if oldest := l.pool.o.Now().Add(-maxSearchAge); s.secretsAt.Before(oldest) && s.usersAt.Before(oldest) {
-		s.secrets, s.secretsAt, s.users, s.usersAt = nil, time.Time{}, nil, time.Time{}
-	}
+	s.turn.ifFree(func() {
+		if oldest := l.pool.o.Now().Add(-maxSearchAge); s.secretsAt.Before(oldest) && s.usersAt.Before(oldest) {
+			s.secrets, s.secretsAt, s.users, s.usersAt = nil, time.Time{}, nil, time.Time{}
+		}
+	})
 }

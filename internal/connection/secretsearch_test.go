@@ -138,7 +138,7 @@ func TestManagedSecretsShareASearch(t *testing.T) {
 		w.createAPI("books", translate.SecretExpression("other"))
 		w.beginBurst()
 		for _, name := range names {
-			if documents, err := w.gw.DocumentsBesideSecret(t.Context(), w.read(name), name); err != nil || len(documents) > 0 {
+			if documents, err := w.gw.DocumentsIfSecretMayBeUsed(t.Context(), w.read(name), name); err != nil || len(documents) > 0 {
 				t.Fatalf("%s: %d documents: %v", name, len(documents), err)
 			}
 		}
@@ -152,7 +152,7 @@ func TestSharedListsServeDeletionsOnlyForSeconds(t *testing.T) {
 	w.createAPI("books", "")
 	w.beginBurst()
 	found := func() (users, subscribedAPIs int) {
-		documents, err := w.gw.DocumentsBesideSecret(t.Context(), w.read("key"), "key")
+		documents, err := w.gw.DocumentsIfSecretMayBeUsed(t.Context(), w.read("key"), "key")
 		w.check(err)
 		known, _ := translate.SecretUsers("key", documents)
 		ids, ok := w.gw.SubscribedAPIs(t.Context(), w.read("books"))

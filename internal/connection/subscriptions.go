@@ -93,7 +93,11 @@ func subscriptionKeys(s *gateway.Subscription) []string {
 // SubscribedAPIs returns the internal IDs of the APIs that have subscriptions, from a burst's shared list that is at
 // most a few seconds old. ok is false if there is no such list.
 func (g *Gateway) SubscribedAPIs(ctx context.Context, l ReadOptions) (_ sets.Set[string], ok bool) {
-	listed, ok := subscriptions.selectShared(ctx, g, g.recent(l), allKey)
+	if l.Since.IsZero() {
+		return nil, false
+	}
+	l.Since = latest(l.Since, g.gate.pool.o.Now().Add(-maxSharedAge))
+	listed, ok := subscriptions.selectShared(ctx, g, l, allKey)
 	ids := sets.New[string]()
 	for _, s := range listed {
 		ids.Insert(s.APIID)

@@ -75,6 +75,7 @@ func (p *preview) compareBase(ctx context.Context, bystanders map[objectName]man
 	before.given = slices.DeleteFunc(slices.Clone(before.given), func(m manifest) bool { return m.isResource() && bystanders[m.objectName] != nil })
 	base.change, base.unedited = &before, p.unedited
 	base.applyChange(ctx)
+	// A problem is the same only at the same gateway, even if the base would choose another one.
 	base.endpoint, base.options.ClusterID = p.endpoint, p.options.ClusterID
 	return base.run(ctx)
 }
@@ -84,14 +85,16 @@ func (p *preview) compareBase(ctx context.Context, bystanders map[objectName]man
 func (p *preview) bystanders(touched sets.Set[string], candidates []Result) map[objectName]managedResource {
 	// Only its comparison shows that a resource without a status has an object, which another resource may want too.
 	mayHaveRival := slices.ContainsFunc(candidates, func(r Result) bool {
-		return r.Kind == v1alpha1.SubscriptionKind && !strings.HasSuffix(r.Reason, "Missing")
+		lacksOnlyAnInput := strings.HasSuffix(r.Reason, "Missing") // No other resource causes that.
+		return r.Kind == v1alpha1.SubscriptionKind && !lacksOnlyAnInput
 	})
 	found := map[objectName]managedResource{}
 	for _, it := range p.items {
 		if _, isCredential := it.mg.(v1alpha1.Credential); !isCredential || it.indirect || it.ComposedBy != "" || touched.Has(it.String()) {
 			continue
 		}
-		if r := it.conclude(); r.Action != Unchanged || r.hasProblem() {
+		// A placeholder can put the results of other resources in doubt.
+		if r := it.conclude(); r.Action != Unchanged || r.hasProblem() || len(it.unknowns.paths)+len(it.unknowns.madeUp.texts) > 0 {
 			continue
 		}
 		stored := p.storedResource(it.name())

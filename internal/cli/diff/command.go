@@ -54,7 +54,7 @@ Examples:
 
 	kubectl apiplatform diff -f manifests/
 	kubectl apiplatform diff -k overlays/prod -o json
-	kubectl apiplatform diff -f apis/ --base ../main/apis/ --fail-on refused,conflict,delete,suspend,open -o markdown
+	kubectl apiplatform diff -f production/ --base ../main/production/ --fail-on refused,conflict,delete,replace,suspend,open -o markdown
 	kubectl apiplatform diff -f api.yaml --provider-config default --endpoint http://localhost:9090`
 }
 

@@ -148,7 +148,7 @@ func (a *adapter) Update(ctx context.Context, mg managed, desired body, observed
 // CheckDelete blocks the deletion of a secret that an artifact uses, because the gateway could not start
 // without the secret. A failed list of the artifacts blocks the deletion too.
 func (a *adapter) CheckDelete(ctx context.Context, observed *object) (*event.Event, error) {
-	documents, err := a.Gateway.DocumentsBesideSecret(ctx, a.Read, observed.Name)
+	documents, err := a.Gateway.DocumentsIfSecretMayBeUsed(ctx, a.Read, observed.Name)
 	if err != nil {
 		return nil, err
 	}

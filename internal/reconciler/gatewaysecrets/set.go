@@ -173,7 +173,7 @@ func Attach[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway
 			s.formerOwners = []string{name}
 		}
 		if s.env.Confirming {
-			// This reconcile has just read the secrets, and a write of one has outdated its cached copy.
+			// Use the cache: this reconcile has just read the secrets, and the cache reads a written secret again.
 			s.env.Read = connection.ReadOptions{Subscriber: s.env.Read.Subscriber}
 		}
 	} else {
@@ -247,6 +247,7 @@ func (s *Set) observe(ctx context.Context, auths map[string]*gateway.Auth) error
 		own.value = value
 		slot++
 	}
+	s.env.Read.TrustList = false // No create follows that would correct a stale list.
 	for _, use := range s.managed {
 		if !s.env.Target.ExpressionsDenied {
 			break // The user could name any secret in an expression anyway.

@@ -76,18 +76,6 @@ func (f Finder) list(ctx context.Context, parent gateway.APIKeyParent) (c Creden
 	return c, err
 }
 
-// Subscriptions returns the subscriptions that the gateway deletes together with an artifact.
-func Subscriptions(ctx context.Context, gw *connection.Gateway, parent gateway.APIKeyParent) ([]gateway.Subscription, error) {
-	if !parent.Kind.TakesSubscriptions() {
-		return nil, nil
-	}
-	listed, err := gw.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: parent.APIName()})
-	if parent.Kind == gateway.KindMCP && gateway.IsAPIMissing(err) {
-		return nil, nil // The gateway is older than subscriptions to MCP proxies.
-	}
-	return listed, err
-}
-
 // A Finder compares a gateway with the cluster.
 type Finder struct {
 	// Kube has the indexes from Watch. Cache has the metadata of Secrets.
@@ -125,6 +113,9 @@ func (f Finder) Find(ctx context.Context, parent gateway.APIKeyParent) (found Fi
 		if err := f.Kube.List(ctx, l, client.MatchingFields{indexOf(parent.Kind): parent.Handle}); err != nil {
 			return found, errors.Wrap(err, "cannot list the Subscriptions and ApiKeys")
 		}
+	}
+	if len(subscriptions.Items) > 0 {
+		f.Read = f.Read.Live() // A shared list may be older than these resources' subscriptions.
 	}
 	if found.All, err = f.list(ctx, parent); err != nil {
 		return found, err

@@ -40,10 +40,13 @@ func indexOf(kind gateway.Kind) string { return "credentialOf." + string(kind) }
 // indexInternalID finds the applied Subscriptions by the internal ID of their API.
 const indexInternalID = "apiInternalID"
 
+// internalIDKey has the endpoint, because a client can give the APIs of two gateways the same internal ID.
+func internalIDKey(endpoint, internalID string) string { return endpoint + " " + internalID }
+
 func internalIDOf(o client.Object) []string {
 	// With a problem, the handle in status may come from an edited annotation.
 	if s, ok := o.(*v1alpha1.Subscription); ok && s.GetCondition(v1alpha1.TypeApplied).Status == corev1.ConditionTrue {
-		return []string{s.Status.AtProvider.APIInternalID}
+		return []string{internalIDKey(s.Status.AtProvider.Endpoint, s.Status.AtProvider.APIInternalID)}
 	}
 	return nil
 }

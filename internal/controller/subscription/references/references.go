@@ -176,7 +176,11 @@ func (r Resolver) ResolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b 
 
 // PlanNamed looks up a plan on the gateway. It returns a failure in Plan.Problem, so as not to block a revocation.
 func (r Resolver) PlanNamed(ctx context.Context, opts connection.ReadOptions, name string) spec.Plan {
-	id, err := r.Gateway.ObservePlanID(ctx, opts, name)
+	observe := r.Gateway.ObservePlanID
+	if isNew := r.Confirming || meta.GetExternalName(r.CR) == "" && !r.CR.Status.Deployed; isNew {
+		observe = r.Gateway.ObservePlanIDForCreate
+	}
+	id, err := observe(ctx, opts, name)
 	switch {
 	case err != nil:
 		return spec.Plan{Problem: r.ProblemOf(err)}

@@ -23,9 +23,22 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
+
+// Subscriptions returns the subscriptions that the gateway deletes together with an artifact.
+func Subscriptions(ctx context.Context, gw *connection.Gateway, parent gateway.APIKeyParent) ([]gateway.Subscription, error) {
+	if !parent.Kind.TakesSubscriptions() {
+		return nil, nil
+	}
+	listed, err := gw.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: parent.APIName()})
+	if parent.Kind == gateway.KindMCP && gateway.IsAPIMissing(err) {
+		return nil, nil // The gateway is older than subscriptions to MCP proxies.
+	}
+	return listed, err
+}
 
 // Subscriptions returns the subscriptions of an artifact. It sends no request of its own if a burst's shared list
 // proves that there is none.
@@ -43,7 +56,8 @@ func (f Finder) allAreElsewhere(ctx context.Context, parent gateway.APIKeyParent
 	internalIDs, ok := f.Gateway.SubscribedAPIs(ctx, f.Read)
 	for id := range internalIDs {
 		// A spec may name its API by the internal ID, and SQL Server ignores case.
-		if handle := f.handleOf(ctx, id); handle == "" || strings.EqualFold(handle, id) || strings.EqualFold(handle, parent.Handle) {
+		handle := f.handleOf(ctx, id)
+		if isUnknown := handle == "" || strings.EqualFold(handle, id); isUnknown || strings.EqualFold(handle, parent.Handle) {
 			return false
 		}
 	}
@@ -56,7 +70,7 @@ func (f Finder) handleOf(ctx context.Context, internalID string) string {
 	if name == "" {
 		// After a start, only status tells the APIs of the Subscriptions.
 		l := &v1alpha1.SubscriptionList{}
-		if err := f.Kube.List(ctx, l, client.MatchingFields{indexInternalID: internalID}, client.Limit(1)); err == nil && len(l.Items) > 0 {
+		if err := f.Kube.List(ctx, l, client.MatchingFields{indexInternalID: internalIDKey(f.Endpoint, internalID)}, client.Limit(1)); err == nil && len(l.Items) > 0 {
 			name = translate.APINameInStatus(&l.Items[0])
 		}
 	}
