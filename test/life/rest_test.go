@@ -83,6 +83,8 @@ func (w *world) isValid(c *consumer) bool {
 		return w.Own || len(v.ids) < 2 || w.published(c) != "" || !strings.Contains(o.GetCondition(v1alpha1.TypeApplied).Message, "it comes when the overlap ends")
 	case v1alpha1.ReasonLegacyGateway:
 		return !w.Legacy
+	case v1alpha1.ReasonImmutableField:
+		return !w.hasLostItsAPI(c)
 	case v1alpha1.ReasonConflict, v1alpha1.ReasonAdoptionRefused, v1alpha1.ReasonAmbiguousAttempt:
 		// Only a user can choose among subscriptions or keys that the resource does not own. And without its checksum,
 		// the old token of an overlap can return only once that overlap has ended.
@@ -90,6 +92,14 @@ func (w *world) isValid(c *consumer) bool {
 		return !w.hasUnowned(c) && !returnsEarly && !w.asksForSuspendedKey(c) && !w.asksForTwoIDs(o)
 	}
 	return true
+}
+
+// hasLostItsAPI reports whether a rebuilt ApiKey had no key while its API got another context. Its selector then cannot
+// tell that API from a stranger's, and its message has to name the way out.
+func (w *world) hasLostItsAPI(c *consumer) bool {
+	key, ok := w.get(c).(*v1alpha1.ApiKey)
+	return ok && w.API == byLabels && len(c.paths) > 1 && !key.Status.Deployed && key.Status.AtProvider.ParentID == "" &&
+		strings.Contains(key.GetCondition(v1alpha1.TypeApplied).Message, "replace the selector by idRef")
 }
 
 // asksForSuspendedKey reports whether a new ApiKey reads the Secret of a suspended one, whose key must not pass again.
