@@ -112,6 +112,7 @@ func TestShortLives(t *testing.T) {
 		"ObserverAfterGatewayRestore":      {setup{}, []string{"rotate", "only observe", "restore the gateway"}},
 		"ObserverOfKeyAfterGatewayRestore": {setup{Keys: true}, []string{"rotate", "only observe", "restore the gateway"}},
 		"ObserverWithARenamedSecret":       {setup{Keys: true}, []string{"only observe", renameSecret, "delete at the gateway", "forbid Delete"}},
+		"RenamedImportIsRebuilt":           {setup{Imported: true}, []string{"rename", "rebuild from Git"}},
 		"ObserverWhoseSelectorIsRefused":   {setup{Keys: true, API: byLabels}, []string{"only observe", "edit the API in vain", "rebuild from Git", "wipe the gateway"}},
 		"RestoredObserver":                 {setup{}, []string{"only observe", "back up", "manage all", "rotate", "restore"}},
 

@@ -216,7 +216,9 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 	}
 	was, named := in.Baseline, meta.GetExternalName(e.CR)
 	e.replacer.Inherit(v, secret)
-	if was == nil && named != "" {
+	// A rename may have dropped the external-name from Git. A new token would then destroy the imported customer's.
+	wasImported := secret.ID == v.Ours.ID && secret.NeverHadToken() && spec.GeneratesToken(e.CR) && !spec.OnlyTakesOver(e.CR, e.Policies)
+	if was == nil && (named != "" || wasImported) {
 		// A manifest with an external-name is an import, and may lack the fields that were late-initialised.
 		// Its callers read the restored Secret if that has a generated token, so rotations go on.
 		o, err = e.importSubscription(ctx, in, v.Ours.ID, secret.ID == v.Ours.ID && spec.GeneratesToken(e.CR) && secret.Token() != "")

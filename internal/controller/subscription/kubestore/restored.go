@@ -72,6 +72,9 @@ func (r RestoredSecret) IsOfDeletedImport() bool {
 	return r.secret != nil && !r.Abandoned() && r.Token() == ""
 }
 
+// NeverHadToken is true for the Secret of an imported Subscription. One whose token was removed still has the time of issue.
+func (r RestoredSecret) NeverHadToken() bool { return r.Token() == "" && r.IssuedAt().IsZero() }
+
 // ReadRestoredSecret reads the connection Secret, if that exists and names a subscription on this API.
 func (w Writer) ReadRestoredSecret(ctx context.Context, in spec.Inputs) (RestoredSecret, error) {
 	r, err := w.ReadSecretIDs(ctx)
