@@ -36,7 +36,11 @@ type correction struct {
 
 // corrections lists the differences from the newest release.
 func corrections() []correction {
-	return nil
+	const undeploy = "an undeployed GraphQLApi serves no calls"
+	return []correction{
+		{undeploy, "Undeploy-the-graph", `(Applied|Ready|Synced) of GraphQLApi/the-graph: False \w+ -> True \w+|(former )?call of the-graph-key: the-graph -> refused|doctor: 1 -> 0|kstatus: InProgress -> Current`},
+		{undeploy, "Redeploy-the-graph", "diff of GraphQLApi/the-graph: update -> update, resume"},
+	}
 }
 
 func (c correction) covers(commit, change string) bool {
