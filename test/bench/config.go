@@ -42,7 +42,7 @@ type config struct {
 	reuseCluster bool
 
 	// Numbers of objects.
-	n, nBcrypt, nLone, nAPIs, nGrowth, nRouter, nWarmUp int
+	n, nBcrypt, nLone, nAPIs, nGrowth, nKinds, nRouter, nWarmUp int
 	// Sizes of steady: the edits, and the subscriptions that drift in each of two ways.
 	edits, drifted int
 	// Sizes of hang: all gateways, and the edits in each quarter of the measurement.
@@ -77,7 +77,7 @@ type config struct {
 
 func defaults() config {
 	return config{
-		runs: 1, seed: 1, n: 1000, nBcrypt: 200, nLone: 30, nAPIs: 500, nGrowth: 1000, nRouter: 100, nWarmUp: 10,
+		runs: 1, seed: 1, n: 1000, nBcrypt: 200, nLone: 30, nAPIs: 500, nGrowth: 1000, nKinds: 100, nRouter: 100, nWarmUp: 10,
 		edits: 500, drifted: 20, gateways: 10, hangEdits: 400, apiLists: 8,
 		poll: defaultPoll, apiPoll: 2 * time.Second, idle: time.Minute, quiet: 2 * time.Second, hangTimeout: 5 * time.Second,
 		eventPoll: 3 * time.Second, problemsSettle: 2 * time.Minute, problemsWindow: 10 * time.Minute, log: io.Discard,
@@ -89,14 +89,14 @@ func (c *config) shrink() {
 	c.n, c.nBcrypt, c.nAPIs = min(c.n, 150), min(c.nBcrypt, guardRequestsFrom), min(c.nAPIs, 50)
 	c.poll, c.idle = min(c.poll, 3*time.Second), min(c.idle, 6*time.Second)
 	c.nLone, c.nWarmUp, c.edits, c.drifted, c.gateways, c.hangEdits, c.apiLists = 10, 4, 50, 5, 3, 30, 4
-	c.nGrowth, c.nRouter, c.eventPoll = min(c.nGrowth, 50), 20, time.Second
+	c.nGrowth, c.nKinds, c.nRouter, c.eventPoll = min(c.nGrowth, 50), min(c.nKinds, 40), 20, time.Second
 	c.problemsSettle, c.problemsWindow = 50*time.Second, min(c.problemsWindow, 5*c.poll)
 	c.apiPoll, c.quiet, c.hangTimeout, c.reuseCluster = time.Second, time.Second, time.Second, true
 }
 
 func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	c := defaults()
-	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, rename, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis, memory, growth, teardown, problems and creates (both need -baseline); * matches a part")
+	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, rename, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis, memory, growth, teardown, kinds/KIND, problems and creates (both need -baseline); * matches a part")
 	burst := f.Bool("burst", false, "run only the bursts, and save no figures")
 	quick := f.Bool("quick", false, "use small numbers, and save no figures")
 	f.IntVar(&c.runs, "runs", c.runs, "runs of each scenario; the median is reported")
@@ -104,11 +104,12 @@ func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	f.IntVar(&c.nBcrypt, "n-bcrypt", c.nBcrypt, "number of subscriptions in the bursts with bcrypt")
 	f.IntVar(&c.nAPIs, "n-apis", c.nAPIs, "number of RestApis in restapis and memory")
 	f.IntVar(&c.nGrowth, "n-growth", c.nGrowth, "number of RestApis in growth and teardown")
+	f.IntVar(&c.nKinds, "n-kinds", c.nKinds, "number of resources in each burst of kinds")
 	f.BoolVar(&c.noFloor, "no-floor", false, "do not measure the floor")
 	f.Uint64Var(&c.seed, "seed", c.seed, "seed for the choice of subscriptions to edit")
 	f.DurationVar(&c.idle, "idle", c.idle, "time over which the idle cost is measured")
 	f.DurationVar(&c.poll, "drift", c.poll, "the provider's poll interval in steady, hang, memory and problems")
-	f.StringVar(&c.gatewayURL, "gateway-url", "", "run burst, lone and growth against this real gateway")
+	f.StringVar(&c.gatewayURL, "gateway-url", "", "run burst, lone, growth and kinds against this real gateway")
 	f.StringVar(&c.gatewayUser, "gateway-user", "", "admin user of the real gateway (default $GATEWAY_USER)")
 	f.StringVar(&c.gatewayPassword, "gateway-password", "", "password of that user (default $GATEWAY_PASSWORD)")
 	f.StringVar(&c.operator, "operator", "", "compare with this binary of WSO2's gateway operator, in place of all other scenarios")
@@ -151,8 +152,8 @@ func (c *config) validate() error {
 	switch {
 	case c.n < 10 || c.nAPIs < 10 || c.nGrowth < 10:
 		return errors.New("-n, -n-apis and -n-growth must be 10 or more")
-	case c.runs < 1 || c.nBcrypt < 1:
-		return errors.New("-runs and -n-bcrypt must be 1 or more")
+	case c.runs < 1 || c.nBcrypt < 1 || c.nKinds < 1:
+		return errors.New("-runs, -n-bcrypt and -n-kinds must be 1 or more")
 	case c.poll < time.Second:
 		return errors.New("-drift must be 1s or more")
 	case c.baseline != "" && c.problemsWindow < c.poll:

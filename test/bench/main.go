@@ -65,6 +65,8 @@ limitations under the License.
 //   - growth: the bytes and CPU time of RestApis with 20 operations and a backend Secret, at two
 //     sizes and without polls: create, edit, the Secret's rotation, recovery and delete.
 //   - teardown: the deletion of such RestApis, at a legacy gateway that checks a bcrypt hash.
+//   - kinds/KIND: the gateway requests with which 16 users create, edit and delete 100 resources of a
+//     kind, for each way to name a plan, an API or a parent. kinds.yaml has the manifests and guards.
 //   - problems: the requests for N resources with ten kinds of lasting problem, beside those of the
 //     binary in -baseline. It runs only with that flag, which make bench-problems sets. Both
 //     run side by side, each with its own API server and gateway. The problems settle for two
@@ -72,9 +74,9 @@ limitations under the License.
 //   - creates: the provider's CPU time for a burst of N creates, beside that of the binary in
 //     -baseline. The two bursts start together, each with its own API server and gateway.
 //
-// With -gateway-url the scenarios are burst/real, lone/real and growth/real, which has at most 50
-// APIs. They create their own APIs, plans and secrets, and delete them afterwards. The rate's guard
-// is that of a plain password.
+// With -gateway-url the scenarios are burst/real, lone/real, kinds/real/KIND and growth/real, which
+// has at most 50 APIs. They create their own objects, and delete them afterwards, but a failed run of
+// kinds leaves those named bench-*. The rate's guard is that of a plain password.
 //
 // # Beside WSO2's operator
 //

@@ -54,7 +54,8 @@ func allScenarios(c config) []scenario {
 		if c.operator != "" {
 			return []scenario{{"operator", c.n, g, runComparison}}
 		}
-		return []scenario{{"burst/real", c.n, g, runBurst}, {"lone/real", c.nLone, g, runLone}, {"growth/real", min(c.nGrowth, maxRealAPIs), g, runGrowth}}
+		return append([]scenario{{"burst/real", c.n, g, runBurst}, {"lone/real", c.nLone, g, runLone}, {"growth/real", min(c.nGrowth, maxRealAPIs), g, runGrowth}},
+			kindScenarios("kinds/real/", c.nKinds, g)...)
 	}
 	legacyBcrypt, inPlace := gatewayOptions{generation: emulator.Legacy, bcrypt: true}, gatewayOptions{generation: emulator.InPlace}
 	all := []scenario{
@@ -77,6 +78,7 @@ func allScenarios(c config) []scenario {
 		{"growth", c.nGrowth, inPlace, runGrowth},
 		{"teardown", c.nGrowth, legacyBcrypt, runTeardown},
 	}
+	all = append(all, kindScenarios("kinds/", c.nKinds, gatewayOptions{generation: emulator.InPlace, version: emulator.Version2026100})...)
 	if c.baseline != "" {
 		all = append(all, scenario{"problems", c.n, inPlace, runProblems}, scenario{"creates", c.n, inPlace, runCreates})
 	}

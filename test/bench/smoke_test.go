@@ -40,7 +40,7 @@ func TestSmoke(t *testing.T) {
 	c.n, c.nBcrypt, c.nLone, c.nAPIs, c.nWarmUp = 10, 2, 2, 10, 1
 	c.edits, c.gateways, c.hangEdits, c.apiLists = 6, 2, 3, 1
 	c.poll, c.idle, c.quiet = time.Second, time.Second, 100*time.Millisecond
-	c.nGrowth, c.nRouter, c.eventPoll = 10, 2, 50*time.Millisecond
+	c.nGrowth, c.nKinds, c.nRouter, c.eventPoll = 10, 2, 2, 50*time.Millisecond
 	c.configPatch, c.outDir, c.log = `{"timeout":"20s"}`, t.TempDir(), t.Output()
 	t.Setenv(envStrict, "")
 	var err error

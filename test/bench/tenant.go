@@ -47,6 +47,7 @@ const (
 // gatewayOptions describe an emulated gateway, or a real gateway if url is set.
 type gatewayOptions struct {
 	generation emulator.Generation
+	version    emulator.Version
 	bcrypt     bool
 	// eventPoll is zero if the router gets each change at once.
 	eventPoll time.Duration
@@ -105,7 +106,7 @@ func (t *tenant) emulate(ctx context.Context, o gatewayOptions) error {
 	// Set-up has its own user, which spares it the hash.
 	admin := emulator.User{Name: "admin", Password: t.password, Roles: roles}
 	t.emulator = emulator.New(emulator.Options{
-		Generation: o.generation, GatewayID: t.namespace, Users: []emulator.User{user, admin}, JournalLimit: 100, RouterPoll: o.eventPoll,
+		Generation: o.generation, Version: o.version, GatewayID: t.namespace, Users: []emulator.User{user, admin}, JournalLimit: 100, RouterPoll: o.eventPoll,
 		MissingPolicies: []string{absent},
 	})
 	t.relay.next = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
