@@ -124,7 +124,9 @@ func (e *external) prepareWrite(ctx context.Context, s step) (_ step, err error)
 		mustEnd := slices.ContainsFunc(s.keys.old, func(k gateway.APIKey) bool { _, outlives := e.outlivesSpec(k); return outlives })
 		s.sendsValueFirst = mayBeTaken && !mustEnd && slices.ContainsFunc(s.keys.old, worksAt(e.Now()))
 	case s.keys.isNew:
-		s.remove = s.keys.superseded()
+		if s.remove = s.keys.superseded(); len(s.remove) == 0 {
+			s.remove = e.pastOverlap(ctx, s)
+		}
 		if len(s.remove) == 0 {
 			if len(s.keys.old) == 1 {
 				if expiry, outlives := e.outlivesSpec(s.keys.old[0]); outlives && !expiry.After(e.Now()) {
@@ -205,12 +207,35 @@ func (e *external) nextToRetire(old []gateway.APIKey, end time.Time) ([]gateway.
 	if oldest == 0 || running == nil || running.ID != old[oldest].Name {
 		return old, end
 	}
-	// Status has the exact time. The next key's time of issue lets a longer spec.rotation.overlap count.
-	bySpec := e.overlapEnd(timing.AtRouter(issueOf(old[oldest-1]), e.Target.EventPoll(), 0))
-	if own := slices.MaxFunc([]time.Time{running.Until.Time, bySpec}, time.Time.Compare); own.Before(end) && e.Now().Before(end) {
+	if own := e.runningOverlapEnd(old[oldest-1]); own.Before(end) && e.Now().Before(end) {
 		return old[oldest:], own
 	}
 	return old, end
+}
+
+// pastOverlap returns the old keys whose overlap has ended while the gateway lacks the new value. The gateway may
+// keep refusing that value, and then retire is never reached.
+func (e *external) pastOverlap(ctx context.Context, s step) (remove []string) {
+	running := e.cr.Status.AtProvider.Retiring
+	for i := 1; i < len(s.keys.old); i++ {
+		key, next := s.keys.old[i], s.keys.old[i-1]
+		// With a connection Secret, only status shows that callers have got the next key's value.
+		if !s.value.publishes && !e.waitUntil(ctx, e.overlapEndAfter(next)) ||
+			s.value.publishes && running != nil && running.ID == key.Name && !e.waitUntil(ctx, e.runningOverlapEnd(next)) {
+			remove = append(remove, key.Name)
+		}
+	}
+	return remove
+}
+
+// runningOverlapEnd returns the end of the overlap that status shows. Status has the exact time, and the next key's
+// time of issue lets a longer spec.rotation.overlap count.
+func (e *external) runningOverlapEnd(next gateway.APIKey) time.Time {
+	return slices.MaxFunc([]time.Time{e.cr.Status.AtProvider.Retiring.Until.Time, e.overlapEndAfter(next)}, time.Time.Compare)
+}
+
+func (e *external) overlapEndAfter(next gateway.APIKey) time.Time {
+	return e.overlapEnd(timing.AtRouter(issueOf(next), e.Target.EventPoll(), 0))
 }
 
 func (e *external) overlapEnd(published time.Time) time.Time {

@@ -262,6 +262,44 @@ func TestRefusedRotationKeepsOldKey(t *testing.T) {
 	}
 }
 
+// Without a connection Secret, a new value ends no overlap early, so the overlap must end by itself.
+//
+// contract: Y9
+func TestARefusedValueProlongsNoOverlap(t *testing.T) {
+	for name, published := range map[string]bool{"NoConnectionSecret": false, "LostConnectionSecret": true} {
+		t.Run(name, func(t *testing.T) {
+			k := newKey(own, overlap(time.Hour))
+			if !published {
+				k.Spec.WriteConnectionSecretToReference = nil
+			}
+			w := startWith(t, scenario.Options{Gateway: emulator.Options{RouterPoll: routerPoll}, Unrecorded: true}, k)
+			pass := func(d time.Duration) {
+				for range 3 {
+					w.Advance(d / 3)
+					w.ReconcileTimes(1, k)
+				}
+			}
+			w.Settle(k)
+			pass(time.Minute)
+			w.setOwn(second)
+			pass(time.Minute)
+			w.Gateway.AddAPIKey(books, "other", third)
+			w.setOwn(third)
+			if published {
+				secretLosses()["Deleted"](w)
+			}
+
+			pass(50 * time.Minute)
+			w.wantCalls(true, first, second)
+			pass(20 * time.Minute)
+			w.Advance(routerWait)
+			w.wantCalls(false, first)
+			pass(3 * time.Hour)
+			w.wantCalls(true, second)
+		})
+	}
+}
+
 // contract: Y9
 func TestScheduledRotation(t *testing.T) {
 	const day = 24 * time.Hour

@@ -149,6 +149,46 @@ func TestAStrangersTokenDuringAnOverlap(t *testing.T) {
 }
 
 // contract: S40
+func TestAnUnusableTokenProlongsNoOverlap(t *testing.T) {
+	const fourthToken = "the-fourth-token-of-this-subscription"
+	for name, g := range sorted(generations()) {
+		for how, spoil := range sorted(map[string]func(*world){
+			"Refused": func(w *world) {
+				w.AddSubscription(emulator.Subscription{APIID: w.stored("s").Status.AtProvider.APIID, ApplicationID: "stranger"}, thirdToken)
+				w.setToken("tok", thirdToken)
+			},
+			"Blank": func(w *world) { w.setToken("tok", "") },
+		}) {
+			for then, mended := range sorted(map[string]string{"SameToken": otherToken, "NewToken": fourthToken}) {
+				t.Run(name+"/"+how+"/"+then, func(t *testing.T) {
+					w, old := overlapping(t, g, tokenKinds()["Own"])
+					spoil(w)
+					_, _ = w.reconcile("s")
+					w.wantWorking(true, old, otherToken)
+					for range 3 {
+						w.wait(time.Hour)
+						_, _ = w.reconcile("s")
+						w.wantWorking(true, otherToken)
+					}
+					w.wantWorking(false, old)
+
+					w.setToken("tok", mended)
+					w.reconcileThrice("s")
+					w.wantWorking(true, otherToken)
+					w.propagate()
+					w.finish()
+					w.wantWorking(true, mended)
+					w.wantWorking(false, old)
+					if cr := w.stored("s"); cr.Status.Replacement != nil || w.published() != mended {
+						t.Errorf("the replacement is %+v, or the token is not published", cr.Status.Replacement)
+					}
+				})
+			}
+		}
+	}
+}
+
+// contract: S40
 func TestStatusReachesBoth(t *testing.T) {
 	inEachOverlap(t, func(t *testing.T, g emulator.Generation, k tokenKind) {
 		w, old := overlapping(t, g, k)

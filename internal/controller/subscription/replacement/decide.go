@@ -52,6 +52,9 @@ const (
 	stepDeleteSecond stepKind = "the overlap is over, or the replacement is abandoned"
 	stepMoveToken    stepKind = "the in-place overlap is over" //nolint:gosec // The text is a reason, not a token.
 
+	// stepEndOldToken gives the owned subscription a token that nobody has.
+	stepEndOldToken stepKind = "the in-place overlap is over, and the token to move is missing" //nolint:gosec // The text is a reason, not a token.
+
 	stepFallBack stepKind = "a legacy gateway answers during an in-place overlap"
 
 	// These steps refuse a replacement.
@@ -116,6 +119,8 @@ type replacementFacts struct {
 	Phase                                              v1alpha1.ReplacementPhase
 	Due                                                bool
 	SecondGone, SecondStatusDiffers, SecondPlanDiffers bool
+	// OldTokenOverdue is true if the owned subscription still has the old token after the end of an in-place overlap.
+	OldTokenOverdue bool
 	// PlanUnresolved is true if the spec names a plan whose ID is unknown, so that no subscription counts as differing.
 	PlanUnresolved bool
 
@@ -130,7 +135,7 @@ func decideReplacement(f replacementFacts) stepKind {
 	step := decideStep(f)
 	// The token of phase Rotating came with an update, which the gateway may have lost in a rollback.
 	publishesUpdatedToken := step == stepPublish && !f.Published
-	updatesTokenOrPlan := slices.Contains([]stepKind{stepMoveToken, stepRotateOwned, stepReplaceCurrent, stepPlan}, step)
+	updatesTokenOrPlan := slices.Contains([]stepKind{stepMoveToken, stepEndOldToken, stepRotateOwned, stepReplaceCurrent, stepPlan}, step)
 	impossible := f.UpdatesOnlyStatus && f.bridging() && (publishesUpdatedToken || updatesTokenOrPlan)
 	switch {
 	case !impossible:
@@ -289,6 +294,8 @@ func decideBridging(f replacementFacts) stepKind {
 		return stepRotateOwned
 	case f.Token == token.Applied && (f.Due || f.Phase == v1alpha1.ReplacementRotating):
 		return stepMoveToken
+	case f.Token == token.Missing && f.OldTokenOverdue:
+		return stepEndOldToken
 	case f.StatusDiffers:
 		return stepStatus
 	case (f.PlanDiffers || f.SecondPlanDiffers) && !f.Blocked:

@@ -111,7 +111,7 @@ func (s *Step) Why() string { return string(s.kind) }
 
 // Describe adds a step to a plan, with the changes that the following steps make.
 func (r *Replacer) Describe(p *writeplan.Plan, step Step) {
-	if step.kind == stepMoveToken || step.kind == stepDeleteSecond && step.second != nil && !token.Unpublished(r.CR.Status.Replacement.Phase) {
+	if step.kind == stepMoveToken || step.kind == stepEndOldToken || step.kind == stepDeleteSecond && step.second != nil && !token.Unpublished(r.CR.Status.Replacement.Phase) {
 		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Delete, Reason: writeplan.OverlapEnded, Notes: []string{"the overlap ends, so the old token stops working"}})
 	}
 	p.Resumes = step.kind == stepStatus && step.second != nil && step.second.Status != gateway.SubscriptionActive && step.secondStatus == gateway.SubscriptionActive

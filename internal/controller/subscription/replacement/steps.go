@@ -75,6 +75,8 @@ func (r *Replacer) Take(ctx context.Context, step Step) (err error) {
 		err = r.fallBack(ctx, step)
 	case stepMoveToken:
 		err = r.moveTokenToOwned(ctx, step)
+	case stepEndOldToken:
+		err = r.endOldToken(ctx, step)
 	}
 	if err == nil {
 		scheduling.ReconcileAt(ctx, r.Now().Add(pause))
@@ -179,11 +181,16 @@ func (r *Replacer) rotateOwned(ctx context.Context, step Step) error {
 	err = remote.CheckInPlace(r.updater.Put(ctx, step.Baseline.ID, gateway.SubscriptionUpdate{SubscriptionToken: t.Value}))
 	if gateway.IsConflict(err) && t.State == token.Unknown {
 		// If the Secret was edited but has the same token, the 409 comes from the second subscription.
-		if v, traceErr := r.tokens.Trace(ctx, t.Value, step.second); v != verdict.Has {
-			return cmp.Or(traceErr, err)
+		switch v, traceErr := r.tokens.Trace(ctx, t.Value, step.second); {
+		case v == verdict.Has:
+			r.tokens.Ledger.Accepted(t.Value, t.Version)
+			return nil
+		case traceErr != nil:
+			return traceErr
 		}
-		r.tokens.Ledger.Accepted(t.Value, t.Version)
-		return nil
+	}
+	if (gateway.IsConflict(err) || gateway.ReasonOf(err) == gateway.ReasonInvalid) && r.oldTokenIsOverdue() {
+		return cmp.Or(r.endOldToken(ctx, step), err)
 	}
 	if err != nil {
 		return err
@@ -192,6 +199,24 @@ func (r *Replacer) rotateOwned(ctx context.Context, step Step) error {
 	next := *r.CR.Status.Replacement
 	next.Phase, next.Since, next.RouterBacklog = v1alpha1.ReplacementRotating, *conditions.Microseconds(r.Now()), r.routerBacklog()
 	next.Token, next.Rotation = t.Version, r.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	return r.save(ctx, step.Baseline, &next)
+}
+
+// oldTokenIsOverdue is false while a leak decides about the old token, whose subscription is then suspended.
+func (r *Replacer) oldTokenIsOverdue() bool {
+	leaks := r.leaks.State()
+	return r.CR.Status.Replacement.Phase == v1alpha1.ReplacementBridging && r.PhaseIsOver() && !leaks.EndsPhase && !leaks.Undecided
+}
+
+// endOldToken ends an in-place overlap on time, although the spec's token is missing or refused. Callers keep the
+// second subscription. The state is that of a rotation whose token is lost, which the next usable token ends.
+func (r *Replacer) endOldToken(ctx context.Context, step Step) error {
+	if err := remote.CheckInPlace(r.updater.Put(ctx, step.Baseline.ID, gateway.SubscriptionUpdate{SubscriptionToken: r.Gateway.NewCredential()})); err != nil {
+		return err
+	}
+	r.Recorder.Event(r.CR, overlapEnded())
+	next := *r.CR.Status.Replacement
+	next.Phase, next.Since, next.Token = v1alpha1.ReplacementRotating, *conditions.Microseconds(r.Now()), nil
 	return r.save(ctx, step.Baseline, &next)
 }
 
