@@ -136,6 +136,9 @@ type providerClient struct {
 	reconciling  atomic.Bool
 	interruption atomic.Pointer[interruption]
 
+	// statusConflicted is true if the last update of status met a conflict.
+	statusConflicted atomic.Bool
+
 	mu                           sync.Mutex
 	refuseManaged, refuseSecrets func() bool
 }
@@ -200,7 +203,9 @@ func (p *providerClient) updateStatus(ctx context.Context, c client.Client, sub 
 	if err := p.admit(o); err != nil {
 		return err
 	}
-	return c.SubResource(sub).Update(ctx, o, opts...)
+	err := c.SubResource(sub).Update(ctx, o, opts...)
+	p.statusConflicted.Store(kerrors.IsConflict(err))
+	return err
 }
 
 func (p *providerClient) patchStatus(ctx context.Context, c client.Client, sub string, o client.Object, patch client.Patch, opts ...client.SubResourcePatchOption) error {

@@ -132,6 +132,7 @@ func (h *Harness[T]) Run(key client.ObjectKey) Result[T] {
 	before, existed := h.Find(key)
 	events := h.Events.len()
 
+	h.provider.statusConflicted.Store(false)
 	r := h.force(reconcile.Request{NamespacedName: key})
 	for _, err := range []error{r.ExternalErr, r.RuntimeErr} {
 		if err != nil {
@@ -145,8 +146,9 @@ func (h *Harness[T]) Run(key client.ObjectKey) Result[T] {
 	switch {
 	case existed && exists:
 		changes = changesBetween(before, after)
-		// After a conflict, the runtime requeues without writing status.
-		statusWritten := r.RuntimeErr == nil && !kerrors.IsConflict(r.ExternalErr) && after.GetCondition(xpv2.TypeSynced).Reason != ""
+		// After a conflict, the runtime requeues without an error, and without having written status.
+		conflicted := kerrors.IsConflict(r.ExternalErr) || h.provider.statusConflicted.Load()
+		statusWritten := r.RuntimeErr == nil && !conflicted && after.GetCondition(xpv2.TypeSynced).Reason != ""
 		if statusWritten {
 			h.checkKStatus(after, r.ExternalErr)
 			h.checkRemedies(after)
