@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // contract: S40
@@ -186,6 +187,26 @@ func TestAnUnusableTokenProlongsNoOverlap(t *testing.T) {
 			}
 		}
 	}
+}
+
+// After a second rotation the permanent subscription has the callers' token, whatever a restored status says.
+//
+// contract: S40
+func TestARestoredOverlapSparesTheCallersToken(t *testing.T) {
+	w, _ := overlapping(t, emulator.InPlace, tokenKinds()["Own"])
+	backup := w.stored("s")
+	w.setToken("tok", thirdToken)
+	w.reconcileThrice("s")
+	w.propagate()
+
+	cr := w.stored("s")
+	cr.Status.Replacement = backup.Status.Replacement
+	framework.Must(t, w.h.Kube.Status().Update(t.Context(), cr))
+	w.setToken("tok", "")
+	w.restart()
+	w.wait(2 * time.Hour)
+	w.reconcileThrice("s")
+	w.wantWorking(true, thirdToken)
 }
 
 // contract: S40

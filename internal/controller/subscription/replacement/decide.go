@@ -119,7 +119,7 @@ type replacementFacts struct {
 	Phase                                              v1alpha1.ReplacementPhase
 	Due                                                bool
 	SecondGone, SecondStatusDiffers, SecondPlanDiffers bool
-	// OldTokenOverdue is true if the owned subscription still has the old token after the end of an in-place overlap.
+	// OldTokenOverdue is the result of Replacer.oldTokenIsOverdue.
 	OldTokenOverdue bool
 	// PlanUnresolved is true if the spec names a plan whose ID is unknown, so that no subscription counts as differing.
 	PlanUnresolved bool

@@ -44,8 +44,7 @@ limitations under the License.
 //
 // If the published token is leaked or lost during an overlap, its subscription gets a new token, and the state stays.
 //
-// If Bridging is over and the spec's token is missing or refused, the owned subscription gets a token that nobody has,
-// and the state becomes Rotating.
+// If Bridging is over and the spec's token is missing or refused, the owned subscription gets a token that nobody has.
 //
 // Each reconcile takes one step. observe.go gathers the facts, decide.go chooses the step, create.go and
 // steps.go take it, and state.go stores the next state.

@@ -172,7 +172,7 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 			step.second = &gateway.Subscription{ID: state.SecondID}
 		}
 		f.Phase, f.Due, f.SecondGone = state.Phase, !r.Now().Before(r.phaseEnd()), step.second == nil
-		f.OldTokenOverdue = r.oldTokenIsOverdue()
+		f.OldTokenOverdue = r.oldTokenIsOverdue(step)
 		step.secondStatus = r.statusForSecond(step.status, step.second, step.Live)
 		f.SecondStatusDiffers = step.second != nil && step.second.Status != step.secondStatus
 		f.SecondPlanDiffers, f.PlanUnresolved = spec.DiffersBeyondStatus(d, step.second), d.Plan.Problem != nil

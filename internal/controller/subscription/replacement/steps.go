@@ -189,7 +189,7 @@ func (r *Replacer) rotateOwned(ctx context.Context, step Step) error {
 			return traceErr
 		}
 	}
-	if (gateway.IsConflict(err) || gateway.ReasonOf(err) == gateway.ReasonInvalid) && r.oldTokenIsOverdue() {
+	if (gateway.IsConflict(err) || gateway.ReasonOf(err) == gateway.ReasonInvalid) && r.oldTokenIsOverdue(step) {
 		return cmp.Or(r.endOldToken(ctx, step), err)
 	}
 	if err != nil {
@@ -202,22 +202,24 @@ func (r *Replacer) rotateOwned(ctx context.Context, step Step) error {
 	return r.save(ctx, step.Baseline, &next)
 }
 
-// oldTokenIsOverdue is false while a leak decides about the old token, whose subscription is then suspended.
-func (r *Replacer) oldTokenIsOverdue() bool {
-	leaks := r.leaks.State()
-	return r.CR.Status.Replacement.Phase == v1alpha1.ReplacementBridging && r.PhaseIsOver() && !leaks.EndsPhase && !leaks.Undecided
+// oldTokenIsOverdue reports whether the owned subscription is known to have the old token of an in-place overlap that
+// is over. The phase alone does not show that: after a restore, either subscription may have the callers' token.
+func (r *Replacer) oldTokenIsOverdue(step Step) bool {
+	if leaks := r.leaks.State(); leaks.EndsPhase || leaks.Undecided {
+		return false // The leak guard needs the subscriptions' tokens as they are.
+	}
+	unchanged := step.second != nil && !step.Live.UpdatedAt.After(step.second.CreatedAt)
+	return unchanged && token.PublishedInSecond(r.CR.Status.Replacement.Phase) && r.PhaseIsOver()
 }
 
-// endOldToken ends an in-place overlap on time, although the spec's token is missing or refused. Callers keep the
-// second subscription. The state is that of a rotation whose token is lost, which the next usable token ends.
+// endOldToken ends the old token of an in-place overlap on time, although the spec's token is missing or refused.
+// Callers keep the second subscription, and the phase stays until the Secret has a usable token.
 func (r *Replacer) endOldToken(ctx context.Context, step Step) error {
-	if err := remote.CheckInPlace(r.updater.Put(ctx, step.Baseline.ID, gateway.SubscriptionUpdate{SubscriptionToken: r.Gateway.NewCredential()})); err != nil {
-		return err
+	err := remote.CheckInPlace(r.updater.Put(ctx, step.Baseline.ID, gateway.SubscriptionUpdate{SubscriptionToken: r.Gateway.NewCredential()}))
+	if err == nil {
+		r.Recorder.Event(r.CR, overlapEnded())
 	}
-	r.Recorder.Event(r.CR, overlapEnded())
-	next := *r.CR.Status.Replacement
-	next.Phase, next.Since, next.Token = v1alpha1.ReplacementRotating, *conditions.Microseconds(r.Now()), nil
-	return r.save(ctx, step.Baseline, &next)
+	return err
 }
 
 // replaceCurrent gives the current token's subscription a new generated token during an overlap, whose old
