@@ -112,8 +112,8 @@ func TestAProblemOfTheBaseFailsNoCommit(t *testing.T) {
 	if r := w.workflow(base, edit("planName: Silver", "planName: Second")); r.Code != 0 || !strings.Contains(r.Stdout, "default/broken: refused") || !strings.Contains(r.Stdout, "being deleted") {
 		t.Errorf("an edit beside them: %+v", r)
 	}
-	if r := w.workflow(base, revoked); r.Code != 0 {
-		t.Errorf("a revocation beside them: %+v", r)
+	if r := w.workflow(base, revoked); r.Code != 0 || !strings.Contains(r.Stdout, "to keep the plan, set") {
+		t.Errorf("a revocation beside them, or the way to keep the plan: %+v", r)
 	}
 	for name, files := range map[string]string{
 		"an edit of the stuck resource": edit("{name: broken}", "{name: broken, labels: {a: b}}"),

@@ -326,6 +326,9 @@ func (p *preview) observe(ctx context.Context, it *item) error {
 	case meta.WasDeleted(mg) && mg.GetCondition(v1alpha1.TypeApplied).Reason == xpv2.ReasonDeleting:
 		// The manifest may be back after a revert, and the deletion never ends by itself.
 		return fmt.Errorf("%w. It reports: %s", errBeingDeleted, mg.GetCondition(v1alpha1.TypeApplied).Message)
+	case meta.WasDeleted(mg) && mg.GetCondition(xpv2.TypeSynced).Reason == xpv2.ReasonReconcileError:
+		// A plan in use stays Applied while its deletion waits.
+		return fmt.Errorf("%w. It reports: %s", errBeingDeleted, mg.GetCondition(xpv2.TypeSynced).Message)
 	case meta.WasDeleted(mg):
 		return errBeingDeleted
 	case isPaused(mg):
