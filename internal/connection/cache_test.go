@@ -43,7 +43,12 @@ type cacheFixture struct {
 
 func newCacheFixture(t *testing.T) *cacheFixture {
 	t.Helper()
-	g, err := emulator.Start(t.Context(), emulator.Options{Generation: emulator.InPlace})
+	return newCacheFixtureOf(t, emulator.InPlace)
+}
+
+func newCacheFixtureOf(t *testing.T, generation emulator.Generation) *cacheFixture {
+	t.Helper()
+	g, err := emulator.Start(t.Context(), emulator.Options{Generation: generation})
 	if err != nil {
 		t.Fatal(err)
 	}

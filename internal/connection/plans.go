@@ -112,7 +112,8 @@ func (g *Gateway) ObservePlanID(ctx context.Context, l ReadOptions, name string)
 func (g *Gateway) ObservePlanIDForCreate(ctx context.Context, l ReadOptions, name string) (string, error) {
 	endpoint, now := g.gate.endpoint, g.gate.pool.o.Now()
 	oldest := latest(now.Add(-maxSharedAge), endpoint.lastWrite(gateway.KindSubscriptionPlan))
-	if sharesMore := l.Since.IsZero() || oldest.Before(l.Since); sharesMore && endpoint.clock.inBurst(now) {
+	// The list can miss another client's rename of a plan, and a legacy gateway could not correct the plan later.
+	if sharesMore := l.Since.IsZero() || oldest.Before(l.Since); sharesMore && g.UpdatesToken() && endpoint.clock.inBurst(now) {
 		recent := l
 		recent.Since = oldest
 		if id, err := g.ObservePlanID(ctx, recent, name); id != "" || err != nil {

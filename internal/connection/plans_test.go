@@ -86,3 +86,18 @@ func TestSteadyCreatesFindTheCurrentPlan(t *testing.T) {
 		})
 	}
 }
+
+// contract: A10
+func TestCreatesOnALegacyGatewayMissNoRename(t *testing.T) {
+	w := &burstFixture{cacheFixture: newCacheFixtureOf(t, emulator.Legacy), t: t}
+	w.gw = w.must(t)
+	w.AddAPI("books")
+	former, _ := w.AddPlan("Gold")
+	for range burstCreates + 1 {
+		w.subscribeByName("Gold")
+	}
+	w.Do(http.MethodPut, "/subscription-plans/"+former.ID, map[string]string{"planName": "Former"})
+	if current, _ := w.AddPlan("Gold"); w.subscribeByName("Gold") != current.ID {
+		t.Error("the subscription did not get the plan that has the name now")
+	}
+}
