@@ -79,7 +79,9 @@ func drawSetup(t *rapid.T) (s setup) {
 	s.Keys = rapid.IntRange(0, 2).Draw(t, "kind") == 2
 	s.Legacy, s.Own, s.Overlap = flip("legacy"), flip("own"), flip("overlap")
 	if s.Own {
-		s.Shared, s.Unpublished = flip("shared"), flip("unpublished")
+		s.Shared = flip("shared")
+		// The CRD refuses an ApiKey's rotation without a connection Secret.
+		s.Unpublished = flip("unpublished") && (!s.Keys || !s.Overlap)
 	}
 	if !s.Keys {
 		s.Exclusive = flip("exclusive")

@@ -213,29 +213,23 @@ func (e *external) nextToRetire(old []gateway.APIKey, end time.Time) ([]gateway.
 	return old, end
 }
 
-// pastOverlap returns the old keys whose overlap has ended while the gateway lacks the new value. The gateway may
+// pastOverlap returns the old key whose overlap has ended while the gateway lacks the new value. The gateway may
 // keep refusing that value, and then retire is never reached.
-func (e *external) pastOverlap(ctx context.Context, s step) (remove []string) {
+func (e *external) pastOverlap(ctx context.Context, s step) []string {
 	running := e.cr.Status.AtProvider.Retiring
-	for i := 1; i < len(s.keys.old); i++ {
-		key, next := s.keys.old[i], s.keys.old[i-1]
-		// With a connection Secret, only status shows that callers have got the next key's value.
-		if !s.value.publishes && !e.waitUntil(ctx, e.overlapEndAfter(next)) ||
-			s.value.publishes && running != nil && running.ID == key.Name && !e.waitUntil(ctx, e.runningOverlapEnd(next)) {
-			remove = append(remove, key.Name)
-		}
+	i := slices.IndexFunc(s.keys.old, func(k gateway.APIKey) bool { return running != nil && k.Name == running.ID })
+	// The newest key stays, because callers may have no other.
+	if i < 1 || e.waitUntil(ctx, e.runningOverlapEnd(s.keys.old[i-1])) {
+		return nil
 	}
-	return remove
+	return []string{running.ID}
 }
 
 // runningOverlapEnd returns the end of the overlap that status shows. Status has the exact time, and the next key's
 // time of issue lets a longer spec.rotation.overlap count.
 func (e *external) runningOverlapEnd(next gateway.APIKey) time.Time {
-	return slices.MaxFunc([]time.Time{e.cr.Status.AtProvider.Retiring.Until.Time, e.overlapEndAfter(next)}, time.Time.Compare)
-}
-
-func (e *external) overlapEndAfter(next gateway.APIKey) time.Time {
-	return e.overlapEnd(timing.AtRouter(issueOf(next), e.Target.EventPoll(), 0))
+	bySpec := e.overlapEnd(timing.AtRouter(issueOf(next), e.Target.EventPoll(), 0))
+	return slices.MaxFunc([]time.Time{e.cr.Status.AtProvider.Retiring.Until.Time, bySpec}, time.Time.Compare)
 }
 
 func (e *external) overlapEnd(published time.Time) time.Time {

@@ -262,38 +262,29 @@ func TestRefusedRotationKeepsOldKey(t *testing.T) {
 	}
 }
 
-// Without a connection Secret, a new value ends no overlap early, so the overlap must end by itself.
+// After the loss of the connection Secret, a new value ends no overlap early, so the overlap must end by itself.
 //
 // contract: Y9
 func TestARefusedValueProlongsNoOverlap(t *testing.T) {
-	for name, published := range map[string]bool{"NoConnectionSecret": false, "LostConnectionSecret": true} {
+	for name, lose := range secretLosses() {
 		t.Run(name, func(t *testing.T) {
 			k := newKey(own, overlap(time.Hour))
-			if !published {
-				k.Spec.WriteConnectionSecretToReference = nil
-			}
-			w := startWith(t, scenario.Options{Gateway: emulator.Options{RouterPoll: routerPoll}, Unrecorded: true}, k)
-			pass := func(d time.Duration) {
-				for range 3 {
-					w.Advance(d / 3)
-					w.ReconcileTimes(1, k)
-				}
-			}
-			w.Settle(k)
-			pass(time.Minute)
+			w, old := startWithQuota(t, k)
 			w.setOwn(second)
-			pass(time.Minute)
+			w.skim(k, 3*routerWait, old)
 			w.Gateway.AddAPIKey(books, "other", third)
 			w.setOwn(third)
-			if published {
-				secretLosses()["Deleted"](w)
+			lose(w)
+			pass := func(d time.Duration) {
+				w.Advance(d)
+				w.ReconcileTimes(2, k)
+				w.Advance(routerWait)
 			}
 
 			pass(50 * time.Minute)
-			w.wantCalls(true, first, second)
+			w.wantCalls(true, old, second)
 			pass(20 * time.Minute)
-			w.Advance(routerWait)
-			w.wantCalls(false, first)
+			w.wantCalls(false, old)
 			pass(3 * time.Hour)
 			w.wantCalls(true, second)
 		})
