@@ -38,8 +38,10 @@ type correction struct {
 func corrections() []correction {
 	const undeploy = "an undeployed GraphQLApi serves no calls"
 	return []correction{
-		{undeploy, "Undeploy-the-graph", `(Applied|Ready|Synced) of GraphQLApi/the-graph: False \w+ -> True \w+|(former )?call of the-graph-key: the-graph -> refused|doctor: 1 -> 0|kstatus: InProgress -> Current`},
+		{undeploy, "Undeploy-the-graph", `(Applied|Ready|Synced) of GraphQLApi/the-graph: False \w+ -> True \w+|(former )?call of the-graph-key: the-graph -> refused|doctor: 1 -> 0`},
 		{undeploy, "Redeploy-the-graph", "diff of GraphQLApi/the-graph: update -> update, resume"},
+		// The release's refusal of the undeploy turns Failed after a while, on a slow machine before the redeploy.
+		{undeploy, "(Undeploy|Redeploy)-the-graph", "kstatus: (InProgress|Failed) -> Current"},
 	}
 }
 
